@@ -6,6 +6,7 @@
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/from-chars.h"
+#include "model/base/regular-expression.h"
 #include "model/base/unit-words.h"
 
 #include <algorithm>
@@ -116,6 +117,55 @@ IsTime(const std::string& cell)
     return SplitTime(cell).has_value();
 }
 
+bool
+ResemblesTime(const std::string& cell)
+{
+    // Dates, clock times and addresses have several numbers.
+    static const RegularExpression form(R"([^A-Za-z0-9]*\d+([.,]\d+)?([^-/:.,0-9].*)?)");
+    constexpr std::size_t MAX_LENGTH = 30; // "85 ms (estimated)"
+    return cell.size() <= MAX_LENGTH && form.Match(cell);
+}
+
+bool
+IsYear(const std::string& cell)
+{
+    return cell.size() == 4 && (cell.starts_with("19") || cell.starts_with("20")) &&
+           cell.find_first_not_of("0123456789") == cell.npos;
+}
+
+double
+NumberOfTime(const std::string& cell)
+{
+    const auto number = output::WithDecimalPoint(SplitTime(cell).value_or(TimeText()).number);
+    double value = 0;
+    FromChars(number.data(), number.data() + number.size(), value);
+    return value;
+}
+
+bool
+IsRttUnit(const std::string& cell)
+{
+    return !IsPlainDecimal(cell) && cell.find_first_of(" _([", 1) == cell.npos && UnitIn(cell);
+}
+
+bool
+HasOnlyUnits(const TableRow& row)
+{
+    return std::ranges::all_of(row.cells,
+                               [](const auto& cell) { return IsMissing(cell) || IsRttUnit(cell); });
+}
+
+bool
+HeadingHas(const std::string& heading, const std::string& word)
+{
+    const auto name = NameKey(heading);
+    const auto at = name.find(word);
+    const auto isLetter = [&name](std::size_t i) {
+        return i < name.size() && name[i] >= 'a' && name[i] <= 'z';
+    };
+    return at != name.npos && !isLetter(at - 1) && !isLetter(at + word.size());
+}
+
 std::optional<Duration>
 UnitIn(const std::string& heading)
 {
@@ -147,12 +197,22 @@ UnitIn(const std::string& heading)
         // "us" in "latency from us-east" is none, and neither is "s" in "site(s)".
         const bool isMarked = word.size() > 2 || has("(", ")") || has("[", "]") || has(" ", ")") ||
                               has("in ", " ") || i + 1 == words.size();
-        if (RttUnitOf(word) && word != "second" && !(word == "us" && namesCountry) &&
-            (isAboutTimes ? isMarked
-                          : words.size() == 1 || name.ends_with("_" + word) || has(" (", ")") ||
-                                has(" [", "]")))
+        const auto previous = i > 0 ? words[i - 1] : "";
+        const bool isAmount = // "every 10 seconds"
+            IsPlainDecimal(previous) && name.find(previous + " " + word) != name.npos;
+        const auto unit = RttUnitOf(word);
+        if (!unit || word == "second" || isAmount || (word == "us" && namesCountry))
         {
-            return RttUnitOf(word);
+            continue;
+        }
+        // "Alle Zeiten in µs", but not "Deploy in seconds" or "Contact us".
+        const bool endsText =
+            i + 1 == words.size() && *unit < 1s && (word.size() > 2 || previous == "in");
+        const bool standsApart =
+            words.size() == 1 || name.ends_with("_" + word) || has(" (", ")") || has(" [", "]");
+        if (isAboutTimes ? isMarked : endsText || standsApart)
+        {
+            return unit;
         }
     }
     return std::nullopt;
@@ -170,11 +230,61 @@ NamesOtherQuantity(const std::string& heading)
                       "throughput",
                       "loss",
                       "jitter",
+                      "deviation",
+                      "variance",
+                      "std",
+                      "stdev",
+                      "stddev",
+                      "mdev",
                       "price",
                       "cost",
                       "%"}) ||
            std::ranges::any_of(HeadingWords(heading),
                                [](const auto& word) { return RateUnitOf(word).has_value(); });
+}
+
+bool
+IsOtherQuantity(const std::string& text)
+{
+    constexpr std::size_t MAX_WORDS = 3; // "Mean packet loss"
+    auto words = HeadingWords(text);
+    std::erase_if(words, [](const auto& word) { return word == "in" || RttUnitOf(word); });
+    return words.size() <= MAX_WORDS && text.find_first_of("0123456789") == text.npos &&
+           NamesOtherQuantity(text);
+}
+
+bool
+IsSummary(const std::string& name)
+{
+    static const std::vector<std::string> summaries = {"total",
+                                                       "totals",
+                                                       "subtotal",
+                                                       "sum",
+                                                       "average",
+                                                       "avg",
+                                                       "mean",
+                                                       "median",
+                                                       "min",
+                                                       "max",
+                                                       "minimum",
+                                                       "maximum",
+                                                       "overall",
+                                                       "all"};
+    auto words = HeadingWords(NameKey(name));
+    std::erase_if(words, [](const auto& word) {
+        return Contains({"grand", "row", "column", "rtt", "latency"}, word) || RttUnitOf(word);
+    });
+    return words.size() == 1 && Contains(summaries, words[0]);
+}
+
+InputError
+RttCellError(const std::string& label,
+             const TableRow& row,
+             std::size_t column,
+             const std::string& message)
+{
+    return InputError(fmt::format("{}:{}", label, row.line),
+                      fmt::format("column {}: {}", column + 1, message));
 }
 
 RttCells::RttCells(const std::vector<TableRow>& rows)

@@ -42,8 +42,8 @@ bool IsRttTable(std::string_view text, const std::string& label = "");
  *     lhr,12.5,6,
  *
  * It may be CSV with any separator, Markdown, or copied from a page with the text around it (see
- * model/base/table.h). A page may have several tables: they are put together. Lines that begin with
- * "#" are ignored.
+ * model/base/table.h). A page may have several tables: they are put together. Every line and cell
+ * is used, recognized as decoration, or refused (rtt-parts.h, rtt-columns.h, rtt-text.h).
  *
  * Times are in milliseconds, or have a unit ("7.1ms", "900us"). One direction is enough, so half of
  * the table is, too. A site may have a line and no column. Cells that are empty, "NA", "NaN" or "-"

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/rtt-parts.h"
 
-#include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
 #include "analysis/study/advise/rtt-cells.h"
+#include "helper/scenario/document.h"
 #include "model/base/contains.h"
-#include "model/base/errors.h"
+#include "model/base/unit-words.h"
 
 #include <algorithm>
+#include <map>
+#include <numeric>
 #include <optional>
 #include <set>
 #include <utility>
@@ -31,19 +33,56 @@ FilledCells(const TableRow& row)
         row.cells.begin(), row.cells.end(), [](const auto& cell) { return !IsMissing(cell); });
 }
 
-bool
-IsComment(const TableRow& row)
+/// How often each cell that is no time occurs in a file.
+using NameCounts = std::map<std::string, std::size_t>;
+
+NameCounts
+CountNames(const std::vector<TableRow>& rows)
 {
-    return row.cells[0].starts_with('#') && row.cells[0] != "#";
+    NameCounts counts;
+    for (const auto& row : rows)
+    {
+        for (const auto& cell : row.cells)
+        {
+            if (!IsMissing(cell) && !IsTime(cell))
+            {
+                ++counts[cell];
+            }
+        }
+    }
+    return counts;
 }
 
-/// Whether a row has nothing but units: ",ms,ms,ms" or ",(ms),(ms)". "Ohio (US)" is a site.
 bool
-HasOnlyUnits(const TableRow& row)
+IsRepeated(const std::string& cell, const NameCounts& counts)
 {
-    return std::all_of(row.cells.begin(), row.cells.end(), [](const auto& cell) {
-        return IsMissing(cell) || (cell.find_first_of(" _([", 1) == cell.npos && UnitIn(cell));
-    });
+    const auto count = counts.find(cell);
+    return count != counts.end() && count->second > 1;
+}
+
+/// "Total,100,87". In "max,fra,7", max is a site.
+bool
+IsRowOfSummaries(const TableRow& row)
+{
+    return IsSummary(row.cells[0]) && HasTime(row) && (IsMissing(row.At(1)) || IsTime(row.At(1)));
+}
+
+/// Whether a row with numbers is text.
+bool
+IsTextWithNumbers(const TableRow& header, const TableRow& row, const NameCounts& counts)
+{
+    const auto& first = row.cells[0];
+    const auto isRepeated = [&counts](const auto& cell) { return IsRepeated(cell, counts); };
+    if (!HasTime(row) || !counts.contains(first) || std::ranges::any_of(row.cells, isRepeated))
+    {
+        return false;
+    }
+    // "Samples,100" above the first table, or "Measured in May, 2026"
+    const bool isSetting = header.cells.empty() && FilledCells(row) == 2;
+    const auto isWordOrYear = [](const auto& cell) { return !IsTime(cell) || IsYear(cell); };
+    const bool isDated = first.find(' ') != first.npos && row.cells.size() != header.cells.size() &&
+                         std::ranges::all_of(row.cells, isWordOrYear);
+    return isSetting || isDated;
 }
 
 /// Whether a row has a mark in a time's place: "fra,ams,NA".
@@ -73,8 +112,29 @@ BelongsTo(const TableRow& header, const TableRow& above, const TableRow& row)
         return true;
     }
     return (row.cells.size() > 1 && (FilledCells(row) == 1 || LacksTime(row, above))) ||
-           std::find(header.cells.begin() + 1, header.cells.end(), row.cells[0]) !=
-               header.cells.end();
+           (!row.cells[0].empty() &&
+            std::find(header.cells.begin() + 1, header.cells.end(), row.cells[0]) !=
+                header.cells.end());
+}
+
+/// Whether a row without times is a title or a note, which a spreadsheet has filled with separators.
+bool
+IsPaddedText(const TableRow& header, const TableRow& above, const TableRow& row)
+{
+    const auto text = std::ranges::find_if_not(row.cells, IsMissing);
+    if (text == row.cells.end() || std::ranges::any_of(row.cells, IsTime) ||
+        Contains(header.cells, *text))
+    {
+        return false;
+    }
+    if (FilledCells(row) == 1 &&
+        (!ColumnsOfPairs(header).empty() || IsOtherQuantity(*text) || IsSummary(*text)))
+    {
+        return true;
+    }
+    // Any other text may be a site that was not measured.
+    const bool isPhrase = text->find(' ') != text->npos;
+    return isPhrase && (UnitIn(*text) || HeadingHas(*text, "way")) && BelongsTo(header, above, row);
 }
 
 /// Sites may have numbers for names. Then no row looks like a header, but the first has all names.
@@ -96,38 +156,123 @@ FindNumberedHeader(RttPart& part)
     }
 }
 
-/// R has no name above those of the rows.
+/// Whether a header's first cell says what its rows or values are: "Source", "from/to", "RTT (ms)".
+bool
+IsCornerHeading(std::string cell)
+{
+    static const std::vector<std::string> headings = {"from",
+                                                      "to",
+                                                      "source",
+                                                      "src",
+                                                      "destination",
+                                                      "dst",
+                                                      "site",
+                                                      "region",
+                                                      "zone",
+                                                      "location",
+                                                      "city",
+                                                      "dc",
+                                                      "name",
+                                                      "node",
+                                                      "host",
+                                                      "rtt",
+                                                      "latency",
+                                                      "ping",
+                                                      "in"};
+    std::ranges::replace_if(
+        cell, [](char c) { return c == '/' || c == '\\'; }, ' ');
+    return std::ranges::all_of(HeadingWords(NameKey(cell)), [](const auto& word) {
+        return Contains(headings, word) || IsRttUnit(word);
+    });
+}
+
+/// The numbers of a lower triangle.
+struct Triangle
+{
+    std::vector<double> diagonal; //!< Each is below its row's own name. Empty for other shapes.
+    std::vector<double> others;
+};
+
+Triangle
+TriangleOf(const RttPart& part)
+{
+    Triangle triangle;
+    const auto& header = part.header.cells;
+    for (const auto& row : part.rows)
+    {
+        const auto own = static_cast<std::size_t>(
+            std::ranges::find(header, NameKey(row.cells[0]), NameKey) - header.begin());
+        for (std::size_t i = 1; i < row.cells.size(); ++i)
+        {
+            if (!IsTime(row.cells[i]))
+            {
+                continue;
+            }
+            if (i > own || own == header.size())
+            {
+                return {};
+            }
+            (i == own ? triangle.diagonal : triangle.others).push_back(NumberOfTime(row.cells[i]));
+        }
+    }
+    return triangle;
+}
+
+/// Whether the table is a lower triangle whose header begins with a site: "a,b,c", "b,15", "c,85,72".
+/// It has the same shape as one with a heading in its corner and RTTs within sites on its diagonal.
+/// Those are short and similar. RTTs between sites form a path through all sites instead, which by
+/// the triangle inequality is not much shorter than the longest RTT.
+/// @throws InputError if the values fit both or neither
+bool
+IsTriangleWithoutCorner(const RttPart& part, const std::string& label)
+{
+    const auto [diagonal, others] = TriangleOf(part);
+    if (diagonal.empty() || IsCornerHeading(part.header.cells[0]))
+    {
+        return false;
+    }
+    constexpr double MUCH_SHORTER = 0.1;
+    constexpr double SIMILAR = 2; // the largest ratio
+    const auto [shortest, longest] = std::ranges::minmax(diagonal);
+    if (others.empty())
+    {
+        return longest > 0;
+    }
+    if (longest <= MUCH_SHORTER * std::ranges::min(others))
+    {
+        return false;
+    }
+    const bool mayBeWithinSites =
+        longest <= SIMILAR * shortest && longest < std::ranges::min(others);
+    const bool mayBePath = SIMILAR * std::accumulate(diagonal.begin(), diagonal.end(), 0.0) >=
+                           std::ranges::max(others);
+    if (mayBeWithinSites || !mayBePath)
+    {
+        throw RttCellError(label,
+                           part.header,
+                           0,
+                           "it is not clear whether " + Quoted(part.header.cells[0]) +
+                               " is a site: if it is, put an empty cell before it; otherwise leave "
+                               "its cell empty");
+    }
+    return true;
+}
+
+/// R has no cell above the names of the rows, and people often type none.
 void
-FindCorner(RttPart& part)
+FindCorner(RttPart& part, const std::string& label)
 {
     auto& header = part.header.cells;
-    const bool isShort =
-        std::any_of(part.rows.begin(), part.rows.end(), [&header](const auto& row) {
-            return !header.empty() && row.cells[0] == header[0] &&
-                   row.cells.size() == header.size() + 1;
-        });
-    if (isShort)
+    const auto isFirstSite = [&header](const auto& row) { return row.cells[0] == header[0]; };
+    const auto isWider = [&header](const auto& row) {
+        return row.cells.size() == header.size() + 1;
+    };
+    if (!header.empty() && !header[0].empty() &&
+        ((std::ranges::any_of(part.rows, isFirstSite) && std::ranges::any_of(part.rows, isWider)) ||
+         IsTriangleWithoutCorner(part, label)))
     {
         header.insert(header.begin(), "");
     }
-}
-
-/// A sentence may look like a row: "Medians, in ms, 2026". Of several tables, take the largest and those
-/// whose rows are as wide as their header.
-void
-LeaveOutSentences(std::vector<RttPart>& parts)
-{
-    std::size_t most = 0;
-    for (const auto& part : parts)
-    {
-        most = std::max(most, part.rows.size());
-    }
-    std::erase_if(parts, [most](const auto& part) {
-        return part.rows.size() < most &&
-               std::any_of(part.rows.begin(), part.rows.end(), [&part](const auto& row) {
-                   return row.cells.size() != part.header.cells.size();
-               });
-    });
 }
 
 /// The columns that have names in some row, from the left.
@@ -156,12 +301,7 @@ ColumnWith(const TableRow& header, const std::vector<std::string>& words)
     {
         for (std::size_t i = 0; i < header.cells.size(); ++i)
         {
-            const auto name = NameKey(header.cells[i]);
-            const auto at = name.find(word);
-            const auto isLetter = [&name](std::size_t k) {
-                return k < name.size() && name[k] >= 'a' && name[k] <= 'z';
-            };
-            if (at != name.npos && !isLetter(at - 1) && !isLetter(at + word.size()))
+            if (HeadingHas(header.cells[i], word))
             {
                 return i;
             }
@@ -170,21 +310,21 @@ ColumnWith(const TableRow& header, const std::vector<std::string>& words)
     return std::nullopt;
 }
 
-/// The columns that a header calls "from" and "to"; none if it does not have both.
-std::vector<std::size_t>
-ColumnsOfPairs(const TableRow& header)
-{
-    const auto from = ColumnWith(header, {"from", "source", "src", "origin", "client"});
-    const auto to = ColumnWith(header, {"to", "destination", "dst", "target", "server"});
-    return from && to && from != to ? std::vector{*from, *to} : std::vector<std::size_t>{};
-}
-
-/// Whether a row stands right below a header of pairs. It is no header then, whatever its time is.
+/// Whether a row without times continues a table. It is no header then, and its cells are mistakes.
 bool
-IsFirstPair(const TableRow& header, const TableRow& row)
+ContinuesTable(const TableRow& header,
+               const TableRow& above,
+               const TableRow& row,
+               const NameCounts& counts)
 {
-    return row.line == header.line + 1 && row.cells.size() == header.cells.size() &&
-           !ColumnsOfPairs(header).empty() && ColumnsOfPairs(row).empty() && FilledCells(row) > 1;
+    const bool isInTable = above.line != header.line || !ColumnsOfPairs(header).empty();
+    const bool beginsTable =
+        row.cells[0].empty() || row.cells[0] == header.At(0) || !ColumnsOfPairs(row).empty() ||
+        std::all_of(row.cells.begin() + 1, row.cells.end(), [&](const auto& cell) {
+            return IsRepeated(cell, counts);
+        });
+    return isInTable && row.line == above.line + 1 && row.cells.size() == above.cells.size() &&
+           FilledCells(row) > 1 && !beginsTable;
 }
 
 /// Find the column with the sites' names: it has those that the header has, too. If there is none, each
@@ -199,7 +339,7 @@ FindNames(RttPart& part)
     {
         const auto known = std::count_if(part.rows.begin(), part.rows.end(), [&](const auto& row) {
             const auto found = std::find(header.begin(), header.end(), row.At(column));
-            return found != header.end() &&
+            return found != header.end() && !found->empty() &&
                    found - header.begin() != static_cast<std::ptrdiff_t>(column);
         });
         if (known > most)
@@ -232,107 +372,110 @@ IsPairOf(const RttPart& part, const TableRow& row)
            });
 }
 
-} // namespace
-
-std::vector<RttPart>
-RttPartsOf(const std::vector<TableRow>& rows)
+/// Whether what seems to be a list's header is its title: "Our sites, measured today".
+bool
+HasTitleForHeader(const RttPart& part)
 {
-    std::vector<RttPart> parts;
+    return part.IsList() && !part.header.cells.empty() && ColumnsOfPairs(part.header).empty() &&
+           std::ranges::all_of(part.rows, [&part](const auto& row) {
+               return row.cells.size() > part.header.cells.size();
+           });
+}
+
+/// Divide the rows into tables and text.
+RttLayout
+SortRows(const std::vector<TableRow>& rows)
+{
+    RttLayout layout;
+    auto& parts = layout.parts;
+    const auto counts = CountNames(rows);
     TableRow header;
-    bool isBelow = false; // the last part's header
+    bool hasRows = false; // below `header`
+    const auto replaceHeader = [&](const TableRow& next) {
+        if (!hasRows && !header.cells.empty())
+        {
+            layout.text.push_back(header);
+        }
+        header = next;
+        hasRows = false;
+    };
     for (const auto& row : rows)
     {
-        if (IsComment(row) || HasOnlyUnits(row) || IsSummary(row.cells[0]))
+        if (IsRowOfSummaries(row))
         {
             continue;
         }
-        if (BelongsTo(header, isBelow ? parts.back().rows.back() : header, row) ||
-            IsFirstPair(header, row))
+        const auto& above = hasRows ? parts.back().rows.back() : header;
+        const bool isText = row.IsComment() || HasOnlyUnits(row) ||
+                            IsTextWithNumbers(header, row, counts) ||
+                            IsPaddedText(header, above, row);
+        if (!isText &&
+            (BelongsTo(header, above, row) || ContinuesTable(header, above, row, counts)))
         {
-            if (!isBelow)
+            if (!hasRows)
             {
                 parts.push_back({header, {}, {}});
             }
-            isBelow = true;
+            hasRows = true;
             parts.back().rows.push_back(row);
         }
-        else if (FilledCells(row) > 1 || (row.cells.size() == 2 && row.cells[0].empty()))
+        else if (!isText &&
+                 (FilledCells(row) > 1 || (row.cells.size() == 2 && row.cells[0].empty())))
         {
-            header = row;
-            isBelow = false;
+            replaceHeader(row);
+        }
+        else
+        {
+            layout.text.push_back(row);
         }
     }
-    if (rows.size() == 1 && !header.cells.empty()) // nothing below it
+    if (rows.size() == 1 && !hasRows && !header.cells.empty()) // nothing below it
     {
-        parts.push_back({header, {}, {}});
+        return {{{header, {}, {}}}, {}};
     }
-    for (auto& part : parts)
+    replaceHeader({});
+    return layout;
+}
+
+} // namespace
+
+bool
+RttPart::IsList() const
+{
+    return names.size() == 2;
+}
+
+RttLayout
+RttLayoutOf(const std::vector<TableRow>& rows, const std::string& label)
+{
+    auto layout = SortRows(rows);
+    for (auto& part : layout.parts)
     {
         if (!part.rows.empty())
         {
             FindNumberedHeader(part);
-            FindCorner(part);
+            FindCorner(part, label);
         }
-    }
-    LeaveOutSentences(parts);
-    for (auto& part : parts)
-    {
         FindNames(part);
         if (IsPairOf(part, part.header))
         {
             part.rows.insert(part.rows.begin(), std::exchange(part.header, {}));
         }
-    }
-    if (!isBelow && !parts.empty() && IsPairOf(parts.back(), header))
-    {
-        parts.back().rows.push_back(header);
-    }
-    return parts;
-}
-
-bool
-IsSummary(const std::string& name)
-{
-    static const std::vector<std::string> summaries = {
-        "total", "sum", "average", "avg", "mean", "median", "min", "max", "minimum", "maximum"};
-    return Contains(summaries, NameKey(name));
-}
-
-std::size_t
-TimeColumnOf(const RttPart& part, const std::string& label)
-{
-    const auto isName = [&part](std::size_t column) {
-        return std::find(part.names.begin(), part.names.end(), column) != part.names.end();
-    };
-    std::set<std::size_t> columns;
-    for (const auto& row : part.rows)
-    {
-        for (std::size_t i = 0; i < row.cells.size(); ++i)
+        else if (HasTitleForHeader(part))
         {
-            if (!isName(i) && IsTime(row.cells[i]))
-            {
-                columns.insert(i);
-            }
+            layout.text.push_back(std::exchange(part.header, {}));
         }
     }
-    const auto isOther = [&part](std::size_t i) { return NamesOtherQuantity(part.header.At(i)); };
-    if (!std::ranges::all_of(columns, isOther))
-    {
-        std::erase_if(columns, isOther);
-    }
-    const auto named = ColumnWith(
-        part.header, {"avg", "average", "mean", "median", "p50", "rtt", "latency", "ping", "ms"});
-    if (columns.size() > 1 && named && columns.contains(*named))
-    {
-        return *named;
-    }
-    if (columns.size() == 2 || columns.size() > 4) // ping prints min, avg, max, and maybe mdev
-    {
-        throw InputError(fmt::format("{}:{}", label, part.rows[0].line),
-                         Mismatch("one RTT for each pair, or a header that names one column avg",
-                                  std::to_string(columns.size()) + " values"));
-    }
-    return columns.empty() ? 2 : *std::next(columns.begin(), columns.size() > 1 ? 1 : 0);
+    std::ranges::stable_sort(layout.text, {}, &TableRow::line);
+    return layout;
+}
+
+std::vector<std::size_t>
+ColumnsOfPairs(const TableRow& header)
+{
+    const auto from = ColumnWith(header, {"from", "source", "src", "origin", "client"});
+    const auto to = ColumnWith(header, {"to", "destination", "dst", "target", "server"});
+    return from && to && from != to ? std::vector{*from, *to} : std::vector<std::size_t>{};
 }
 
 } // namespace etcdlab::study

@@ -18,17 +18,23 @@ struct RttPart
     std::vector<TableRow> rows;
     /// The columns with sites' names: one if the others are sites, too; two if each row is a pair.
     std::vector<std::size_t> names;
+
+    /// Whether each row is a pair of sites.
+    bool IsList() const;
 };
 
-/// Find the tables: rows that have times, below a row that has none. Text around them, titles, units,
-/// and rows of totals and averages are left out.
-std::vector<RttPart> RttPartsOf(const std::vector<TableRow>& rows);
+/// Each row of a file is a header, a row of a table, a row of totals or averages, or text.
+struct RttLayout
+{
+    std::vector<RttPart> parts;
+    std::vector<TableRow> text; //!< Titles, notes, comments and rows of units, by line.
+};
 
-/// Whether a column or row has figures of all sites: "Total", "Average".
-bool IsSummary(const std::string& name);
+/// Find the tables: rows that have times, below a row that has none.
+/// @throws InputError if a header's first cell could be a site or a heading
+RttLayout RttLayoutOf(const std::vector<TableRow>& rows, const std::string& label);
 
-/// Of a table of pairs: the column with the time that counts.
-/// @throws InputError if there are several and nothing tells them apart
-std::size_t TimeColumnOf(const RttPart& part, const std::string& label);
+/// The columns that a header calls "from" and "to"; none if it does not have both.
+std::vector<std::size_t> ColumnsOfPairs(const TableRow& header);
 
 } // namespace etcdlab::study

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
 #include "analysis/study/advise/rtt-cells.h"
+#include "analysis/study/advise/rtt-text.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -194,6 +195,15 @@ ReadPingSamples(std::string_view text, const std::string& label)
         throw InputError(label,
                          fmt::format("expected at most {} sites, found more", MOST_PING_SITES));
     }
+    std::vector<TableRow> unread;
+    for (const auto& line : input.lines)
+    {
+        if (!line.taken)
+        {
+            unread.push_back({line.number, {line.text}});
+        }
+    }
+    CheckTextHasNoRtts(unread, samples.sites, label);
     return samples;
 }
 

@@ -4,9 +4,11 @@
 #include "analysis/output/text.h"
 #include "analysis/results/name-key.h"
 #include "analysis/study/advise/rtt-cells.h"
+#include "analysis/study/advise/rtt-columns.h"
 #include "analysis/study/advise/rtt-parts.h"
 #include "analysis/study/advise/rtt-ping.h"
 #include "analysis/study/advise/rtt-shapes.h"
+#include "analysis/study/advise/rtt-text.h"
 #include "helper/scenario/document.h"
 #include "model/base/errors.h"
 #include "model/base/nearest.h"
@@ -99,12 +101,13 @@ class RttSampleReader
   public:
     RttSampleReader(const std::vector<TableRow>& rows, std::string label)
         : m_label(std::move(label)),
-          m_rows(rows),
           m_cells(rows),
-          m_parts(RttPartsOf(rows))
+          m_layout(RttLayoutOf(rows, m_label)),
+          m_text(m_layout, m_label)
     {
-        const auto& header = m_parts.empty() ? TableRow() : m_parts.front().header;
-        if (m_parts.empty() || (header.cells.empty() && m_parts.front().names.size() == 1))
+        const auto& parts = m_layout.parts;
+        if (parts.empty() ||
+            (parts.size() == 1 && parts[0].header.cells.empty() && !parts[0].IsList()))
         {
             throw InputError(
                 m_label,
@@ -118,89 +121,101 @@ class RttSampleReader
 
     RttSamples Read()
     {
-        for (const auto& part : m_parts)
+        const RttPart* previous = nullptr;
+        for (const auto& part : m_layout.parts)
         {
-            const bool isPairs = part.names.size() == 2;
-            const auto column = isPairs ? TimeColumnOf(part, m_label) : part.names[0];
-            ReadTitles(part, column);
-            isPairs ? ReadPairs(part) : ReadTimes(part);
+            // Lists that were joined repeat their header.
+            if (previous == nullptr || !part.IsList() ||
+                part.header.cells != previous->header.cells)
+            {
+                ++m_table;
+            }
+            previous = &part;
+            m_roles = RttColumnsOf(part, m_label);
+            NoteUnusedQuantities(part);
+            part.IsList() ? ReadPairs(part) : ReadTimes(part);
         }
+        CheckTextHasNoRtts(m_layout.text, m_samples.sites, m_label);
         m_samples.hadUnits = m_cells.HadUnits();
-        const auto& doubts = m_cells.Doubts();
-        m_samples.doubts.insert(m_samples.doubts.end(), doubts.begin(), doubts.end());
+        auto& doubts = m_samples.doubts;
+        doubts.insert(doubts.begin(), m_text.Doubts().begin(), m_text.Doubts().end());
+        doubts.insert(doubts.end(), m_cells.Doubts().begin(), m_cells.Doubts().end());
         return std::move(m_samples);
     }
 
   private:
-    [[noreturn]] void Fail(std::size_t line, std::size_t column, const std::string& message) const
+    /// Where the first time from one site to another is.
+    struct Origin
     {
-        throw InputError(fmt::format("{}:{}", m_label, line),
-                         fmt::format("column {}: {}", column + 1, message));
+        std::size_t table;
+        std::size_t line;
+    };
+
+    [[noreturn]] void Fail(const TableRow& row,
+                           std::size_t column,
+                           const std::string& message) const
+    {
+        throw RttCellError(m_label, row, column, message);
     }
 
-    /// Find what a part's numbers mean in the lines above its first row: a title, a comment, a row of
-    /// units, or its heading.
-    void ReadTitles(const RttPart& part, std::size_t column)
+    /// The first column with a role; a column beyond all rows if there is none.
+    std::size_t ColumnOf(RttColumn role) const
     {
-        const auto& heading = part.header.At(column);
-        if (NamesOtherQuantity(heading))
+        return static_cast<std::size_t>(std::ranges::find(m_roles, role) - m_roles.begin());
+    }
+
+    void NoteUnusedQuantities(const RttPart& part)
+    {
+        for (std::size_t i = 0; i < part.header.cells.size(); ++i)
         {
-            Fail(part.header.line, column, "expected RTTs, found " + Quoted(heading));
-        }
-        for (; m_nextRow < m_rows.size() && !part.rows.empty() &&
-               m_rows[m_nextRow].line <= part.rows.back().line;
-             ++m_nextRow)
-        {
-            const auto& row = m_rows[m_nextRow];
-            if (row.line < part.rows.front().line && row.line != part.header.line)
+            const auto& heading = part.header.cells[i];
+            if (m_roles[i] != RttColumn::TIME && NamesOtherQuantity(heading))
             {
-                for (const auto& cell : row.cells)
-                {
-                    ReadTitle(cell);
-                }
+                m_samples.doubts.push_back("the column " + Quoted(heading) + " is not used");
             }
         }
-        ReadTitle(heading);
     }
 
-    /// @param heading a title, that of the column with the times, or the corner of a matrix
-    void ReadTitle(const std::string& heading)
+    void ReadTitles(const RttPart& part, const TableRow& row)
     {
-        m_unit = UnitIn(heading).value_or(m_unit);
-        if (UnitIn(heading) != UnitIn(NameKey(heading)))
+        const auto column = ColumnOf(part.IsList() ? RttColumn::TIME : RttColumn::SITE);
+        if (m_text.ReadAbove(part, row, column))
         {
-            m_samples.doubts.push_back("US in " + Quoted(heading) +
-                                       " is read as a country; for microseconds, write us");
+            ++m_table;
         }
-        auto words = NameKey(heading);
-        std::erase_if(words, [](char c) { return c == ' ' || c == '_' || c == '-'; });
-        const auto has = [&words](const char* word) { return words.find(word) != words.npos; };
-        const bool namesRtts = has("round") || has("rtt");
-        const bool namesOneWay = has("oneway") || has("1way") || words.starts_with("owd");
-        m_isOneWay = !namesRtts && (m_isOneWay || namesOneWay);
-        if (m_isOneWay && namesOneWay)
-        {
-            m_samples.doubts.push_back(Quoted(heading) +
-                                       " has one-way delays, so the RTTs are twice as long");
-        }
-        else if (namesOneWay || (has("delay") && !namesRtts && !m_isOneWay))
-        {
-            m_samples.doubts.push_back(
-                Quoted(heading) +
-                " is read as RTTs; if these are one-way delays, call it one_way_ms");
-        }
+        m_unit = UnitIn(row.At(ColumnOf(RttColumn::UNIT))).value_or(m_text.Unit());
     }
 
     Duration ReadCell(const TableRow& row, std::size_t column)
     {
         try
         {
-            return (m_isOneWay ? 2 : 1) * m_cells.Read(row.cells[column], m_unit);
+            return (m_text.IsOneWay() ? 2 : 1) * m_cells.Read(row.cells[column], m_unit);
         }
         catch (const std::invalid_argument& error)
         {
-            Fail(row.line, column, error.what());
+            Fail(row, column, error.what());
         }
+    }
+
+    /// Times of one table are samples of an RTT. Those of another table may be anything.
+    void AddTime(const TableRow& row, std::size_t column, std::size_t from, std::size_t to)
+    {
+        const auto rtt = ReadCell(row, column);
+        auto& times = m_samples.times[{from, to}];
+        const auto first =
+            m_origins.try_emplace({from, to}, Origin{m_table, row.line}).first->second;
+        if (first.table != m_table && rtt != times.front())
+        {
+            Fail(row,
+                 column,
+                 fmt::format("another table has a different time from {} to {}, in line {}: keep "
+                             "only the table of RTTs",
+                             m_samples.sites[from],
+                             m_samples.sites[to],
+                             first.line));
+        }
+        times.push_back(rtt);
     }
 
     /// The index of a site, which is new if there is none of that name.
@@ -209,7 +224,7 @@ class RttSampleReader
         const auto& name = row.At(column);
         if (name.empty())
         {
-            Fail(row.line, column, "expected a site name, found an empty cell");
+            Fail(row, column, "expected a site name, found an empty cell");
         }
         const auto [site, isNew] = m_sites.emplace(NameKey(name), m_samples.sites.size());
         if (isNew)
@@ -217,7 +232,7 @@ class RttSampleReader
             constexpr std::size_t MOST_SITES = 1000; // a million round trips
             if (m_sites.size() > MOST_SITES)
             {
-                Fail(row.line,
+                Fail(row,
                      column,
                      fmt::format("expected at most {} sites, found more: remove those that cannot "
                                  "host a member",
@@ -230,22 +245,16 @@ class RttSampleReader
 
     void ReadPairs(const RttPart& part)
     {
-        const auto column = TimeColumnOf(part, m_label);
-        for (const auto& heading : part.header.cells)
-        {
-            if (NamesOtherQuantity(heading))
-            {
-                m_samples.doubts.push_back("the column " + Quoted(heading) + " is not used");
-            }
-        }
+        const auto column = ColumnOf(RttColumn::TIME);
         for (const auto& row : part.rows)
         {
+            ReadTitles(part, row);
             const auto from = Site(row, part.names[0]);
             const auto to = Site(row, part.names[1]);
             m_samples.withColumn.insert({from, to});
             if (!IsMissing(row.At(column)))
             {
-                m_samples.times[{from, to}].push_back(ReadCell(row, column));
+                AddTime(row, column, from, to);
             }
         }
     }
@@ -257,47 +266,24 @@ class RttSampleReader
         std::map<std::size_t, std::size_t> lines; // by site: how many it has had so far
         for (const auto& row : part.rows)
         {
-            const auto& name = row.At(part.names[0]);
-            if (row.cells.size() < part.header.cells.size() && !m_sites.contains(NameKey(name)))
-            {
-                m_samples.doubts.push_back(fmt::format(
-                    "line {} is ignored, because it has fewer cells than the header: {}",
-                    row.line,
-                    Quoted(name)));
-                continue;
-            }
+            ReadTitles(part, row);
             const auto site = Site(row, part.names[0]);
-            ReadLine(row, {site, lines[site]++}, columns, part.header.cells.size());
+            ReadLine(row, {site, lines[site]++}, columns);
         }
     }
 
-    /// @param width how many cells the header has
-    void ReadLine(const TableRow& row,
-                  const Host& from,
-                  const std::map<std::size_t, Host>& columns,
-                  std::size_t width)
+    void ReadLine(const TableRow& row, const Host& from, const std::map<std::size_t, Host>& columns)
     {
         const bool isOnlyHost =
             1 == std::count_if(columns.begin(), columns.end(), [&](const auto& each) {
                 return each.second.site == from.site;
             });
-        for (std::size_t i = 0; i < row.cells.size(); ++i)
+        for (const auto& [column, to] : columns)
         {
-            const auto to = columns.find(i);
-            if (IsMissing(row.cells[i]) || (to == columns.end() && i < width))
+            // A host's RTT to itself is not that to the other hosts of its site.
+            if (!IsMissing(row.At(column)) && (from != to || isOnlyHost))
             {
-                continue;
-            }
-            if (to == columns.end())
-            {
-                Fail(row.line,
-                     i,
-                     fmt::format("expected a row of {} cells, found {}", width, row.cells.size()));
-            }
-            const auto rtt = ReadCell(row, i);
-            if (from != to->second || isOnlyHost) // a host's way to itself is not that to others
-            {
-                m_samples.times[{from.site, to->second.site}].push_back(rtt);
+                AddTime(row, column, from.site, to.site);
             }
         }
     }
@@ -319,7 +305,7 @@ class RttSampleReader
         }
         if (alone.size() == 1 && columns.size() == 1 && part.rows.size() > 1)
         {
-            Fail(part.rows[0].line,
+            Fail(part.rows[0],
                  columns.begin()->first,
                  "expected RTTs between sites, found one value per site");
         }
@@ -333,11 +319,11 @@ class RttSampleReader
             }
             if (IsTime(name))
             {
-                Fail(row.line, part.names[0], "expected a site name, found " + name);
+                Fail(row, part.names[0], "expected a site name, found " + name);
             }
             if (part.rows.size() < part.header.cells.size() && Nearest(name, alone))
             {
-                Fail(row.line, part.names[0], UnknownName(name, m_samples.sites));
+                Fail(row, part.names[0], UnknownName(name, m_samples.sites));
             }
             if (alone.size() == 1 && part.rows.size() == columns.size() && columns.size() > 2)
             {
@@ -356,16 +342,7 @@ class RttSampleReader
         std::map<std::size_t, std::size_t> hosts;
         for (std::size_t i = 0; i < part.header.cells.size(); ++i)
         {
-            const auto& rows = part.rows;
-            const auto lacks = std::count_if(
-                rows.begin(), rows.end(), [i](const auto& row) { return IsMissing(row.At(i)); });
-            const auto times = std::count_if(
-                rows.begin(), rows.end(), [i](const auto& row) { return IsTime(row.At(i)); });
-            const bool isText = rows.size() > 1 && lacks + times == 0; // notes, or a cloud's name
-            const auto& name = part.header.cells[i];
-            const bool isEmpty = name.empty() && times == 0;
-            const bool isNumber = i < part.names[0] && (name.empty() || name == "#"); // of the line
-            if (i != part.names[0] && !isText && !isEmpty && !isNumber && !IsSummary(name))
+            if (m_roles[i] == RttColumn::TIME)
             {
                 const auto site = Site(part.header, i);
                 columns[i] = {site, hosts[site]++};
@@ -376,12 +353,13 @@ class RttSampleReader
     }
 
     std::string m_label;
-    const std::vector<TableRow>& m_rows;
-    std::size_t m_nextRow = 0; //!< The first that has not been searched for a unit.
-    Duration m_unit = std::chrono::milliseconds(1); //!< That a title or a heading has last named.
-    bool m_isOneWay = false;                        //!< Likewise until another one names RTTs.
     RttCells m_cells;
-    std::vector<RttPart> m_parts;
+    RttLayout m_layout;
+    RttText m_text;
+    std::vector<RttColumn> m_roles; //!< Of the current part's columns.
+    Duration m_unit{};              //!< Of the current row's numbers.
+    std::size_t m_table = 0; //!< Counts the tables. A title within a part begins another one.
+    std::map<std::pair<std::size_t, std::size_t>, Origin> m_origins;
     RttSamples m_samples;
     std::map<std::string, std::size_t> m_sites; //!< by key
 };

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/study/advise/rtt-cells.h"
 #include "helper/scenario/document.h"
+#include "model/base/contains.h"
 #include "model/base/json-text.h"
 
 #include <algorithm>
@@ -68,9 +69,15 @@ RowsAt(const Document& document, const std::string& pointer)
              std::ranges::all_of(json, &nlohmann::json::is_object))
     {
         rows.emplace_back();
-        for (const auto& [key, value] : json[0].items())
+        for (const auto& object : json)
         {
-            rows[0].cells.push_back(key);
+            for (const auto& [key, value] : object.items())
+            {
+                if (!Contains(rows[0].cells, key))
+                {
+                    rows[0].cells.push_back(key);
+                }
+            }
         }
         for (std::size_t i = 0; i < json.size(); ++i)
         {
@@ -83,6 +90,31 @@ RowsAt(const Document& document, const std::string& pointer)
         }
     }
     return rows;
+}
+
+/// The table under a key such as "data", below a title for each string next to it: "unit: us".
+std::vector<TableRow>
+RowsInWrapper(const Document& document)
+{
+    std::vector<TableRow> titles;
+    std::vector<TableRow> tables;
+    for (const auto& [key, value] : document.value.items())
+    {
+        const auto pointer = Below("", key);
+        if (value.is_string())
+        {
+            titles.push_back({document.PlaceOf(pointer).line, {key + ": " + JsonCell(value)}});
+        }
+        else if (Contains({"data", "results", "latencies", "rtts"}, key))
+        {
+            std::ranges::move(RowsAt(document, pointer), std::back_inserter(tables));
+        }
+    }
+    if (!tables.empty())
+    {
+        tables.insert(tables.begin(), titles.begin(), titles.end());
+    }
+    return tables;
 }
 
 /// A unit or an arrow stays with its neighbors. So do words that one space separates, if `wide`.
@@ -134,6 +166,49 @@ HasTimes(const TableRow& row)
     return row.cells.size() > 1 && std::any_of(row.cells.begin() + 1, row.cells.end(), IsTime);
 }
 
+/// Join the words of the notes below a table. A line that begins like a row above it is no note.
+void
+JoinNotes(std::vector<TableRow>& rows)
+{
+    const auto end = std::find_if(rows.rbegin(), rows.rend(), HasTimes).base();
+    for (auto note = end; note != rows.end(); ++note)
+    {
+        const auto hasItsName = [&note](const auto& row) {
+            return Contains(row.cells, note->cells[0]);
+        };
+        if (std::none_of(rows.begin(), end, hasItsName))
+        {
+            note->cells = {output::Join(note->cells, " ")};
+        }
+    }
+}
+
+/// Give each end of the links a column. `ends` are those of the rows that have times.
+std::vector<TableRow>
+WithLinkEnds(const std::vector<TableRow>& rows,
+             const std::string& mark,
+             const std::set<std::string>& ends)
+{
+    std::vector<TableRow> split;
+    for (auto row : rows)
+    {
+        const auto [from, to] = EndsOfLink(row.At(0), mark);
+        if (row.cells.size() > 1 && (ends.contains(from) || ends.contains(to)))
+        {
+            row.cells[0] = to;
+            row.cells.insert(row.cells.begin(), from);
+        }
+        else if (!IsMissing(row.At(1)) && !row.IsComment() && !HasOnlyUnits(row))
+        {
+            split.push_back({row.line, {row.cells[0]}}); // it may name a unit
+            row.cells[0] = "to";
+            row.cells.insert(row.cells.begin(), "from");
+        }
+        split.push_back(std::move(row));
+    }
+    return split;
+}
+
 } // namespace
 
 std::vector<TableRow>
@@ -147,13 +222,8 @@ RowsOfJson(std::string_view text, const std::string& label)
     try
     {
         const auto document = ParseDocument(text, label);
-        auto rows = RowsAt(document, "");
-        for (const char* key : {"data", "results", "latencies", "rtts"})
-        {
-            rows = rows.empty() && document.value.contains(key) ? RowsAt(document, Below("", key))
-                                                                : rows;
-        }
-        return rows;
+        const auto rows = RowsAt(document, "");
+        return rows.empty() ? RowsInWrapper(document) : rows;
     }
     catch (const InputError&)
     {
@@ -166,6 +236,7 @@ RowsBetweenSpaces(std::string_view text, const std::string& label)
 {
     const bool wide = text.find("  ") != text.npos;
     std::vector<TableRow> rows;
+    std::vector<TableRow> comments;
     std::istringstream lines{std::string(text.find_first_of("\t|;") == text.npos ? text : "")};
     std::size_t number = 0;
     for (std::string line; std::getline(lines, line);)
@@ -178,12 +249,20 @@ RowsBetweenSpaces(std::string_view text, const std::string& label)
         {
             return {};
         }
-        if (!row.cells.empty() && !row.cells[0].starts_with('#'))
+        if (row.At(0).starts_with('#'))
+        {
+            comments.push_back({number, {output::Join(row.cells, " ")}});
+        }
+        else if (!row.cells.empty())
         {
             rows.push_back(std::move(row));
         }
     }
     const auto first = std::ranges::find_if(rows, HasTimes);
+    if (first == rows.end())
+    {
+        return {};
+    }
     for (auto row = first; row != rows.end(); ++row)
     {
         if (HasTimes(*row) && row->cells.size() != first->cells.size())
@@ -197,15 +276,17 @@ RowsBetweenSpaces(std::string_view text, const std::string& label)
                             row->cells.size()));
         }
     }
-    if (first != rows.end() && first != rows.begin() &&
-        std::prev(first)->cells.size() + 1 != first->cells.size() &&
+    if (first != rows.begin() && std::prev(first)->cells.size() + 1 != first->cells.size() &&
         std::prev(first)->cells.size() != first->cells.size())
     {
         // A header may have single spaces between its names, although the rows have more.
         std::prev(first)->cells =
             CellsBetweenSpaces(output::Join(std::prev(first)->cells, " "), false);
     }
-    return first == rows.end() ? std::vector<TableRow>() : rows;
+    JoinNotes(rows);
+    rows.insert(rows.end(), comments.begin(), comments.end());
+    std::ranges::sort(rows, {}, &TableRow::line);
+    return rows;
 }
 
 void
@@ -232,16 +313,7 @@ SplitLinkColumn(std::vector<TableRow>& rows)
              std::ranges::any_of(rows, [](const TableRow& row) { return row.cells.size() > 2; }));
         if (links > 0 && areAllLinks && !maybeSites)
         {
-            for (auto& row : rows)
-            {
-                auto [from, to] = EndsOfLink(row.At(0), mark);
-                if (row.cells.size() > 1)
-                {
-                    const bool isHeader = !HasTimes(row) && !IsMissing(row.cells[1]);
-                    row.cells[0] = isHeader ? "to" : to;
-                    row.cells.insert(row.cells.begin(), isHeader ? "from" : from);
-                }
-            }
+            rows = WithLinkEnds(rows, mark, ends);
             return;
         }
     }

@@ -8,7 +8,7 @@ namespace etcdlab::study
 {
 
 /// A row for each pair in {"fra": {"ams": 7.1}} or [{"from": "fra", "to": "ams", "rtt": 7.1}], which may
-/// be the value of a key such as "data". Empty if the text is no such JSON.
+/// be the value of a key such as "data". The strings next to that key become titles. Empty if the text is no such JSON.
 std::vector<TableRow> RowsOfJson(std::string_view text, const std::string& label);
 
 /// The rows of a table that is aligned with spaces. Empty if the text has other separators.

@@ -115,7 +115,8 @@ TEST(RttMatrixTest, WhatIsWrongIsSaidWithItsPlace)
     EXPECT_EQ(MatrixError(",a,,b\na,,3,4\n"),
               "m.csv:1: column 3: expected a site name, found an empty cell");
     EXPECT_EQ(MatrixError(",a,b\na,1,2,3\n"),
-              "m.csv:2: column 4: expected a row of 3 cells, found 4");
+              "m.csv:2: column 4: expected a row of 3 cells, found 4; if a number has a decimal "
+              "comma, write it with a point");
     EXPECT_EQ(MatrixError(",S\xe3o Paulo,b\n"), // as Latin-1 has it
               "m.csv:1: not UTF-8: byte 0xe3: save the table as UTF-8");
     EXPECT_EQ(MatrixError(",a,b\n"), "m.csv: expected an RTT between a and b, found none");
@@ -204,6 +205,16 @@ TEST(PublishedTimes, MayBeAWholePageWithSeveralTables)
                                         "ms: Jio India West, Qatar Central"}));
 }
 
+TEST(PublishedTimes, MayBeRepeatedAsCsv)
+{
+    std::string page = PAGE + std::string("```csv\nWest Europe");
+    for (int i = 0; i < 50; ++i)
+    {
+        page += ",17";
+    }
+    EXPECT_EQ(ReadRttMatrix(page + "\n```\n", "page.md").rtt, ReadRttMatrix(PAGE, "page.md").rtt);
+}
+
 TEST(PublishedTimes, MayHaveSentencesWithNumbersAround)
 {
     const auto matrix = ReadRttMatrix("Medians of regions, in ms, 2026, as published\n\n```csv\n"
@@ -211,10 +222,7 @@ TEST(PublishedTimes, MayHaveSentencesWithNumbersAround)
                                       "page.md");
     EXPECT_EQ(matrix.sites, (std::vector<std::string>{"a", "b"}));
     EXPECT_EQ(matrix.rtt[0][1], 8ms);
-    EXPECT_EQ(
-        matrix.doubts,
-        std::vector<std::string>{
-            "line 8 is ignored, because it has fewer cells than the header: \"Measured in May\""});
+    EXPECT_TRUE(matrix.doubts.empty());
 }
 
 TEST(PublishedTimes, MayHaveMoreLinesThanColumns)
