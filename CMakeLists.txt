@@ -146,8 +146,7 @@ list(TRANSFORM ETCDLAB_LIBRARY_PARTS REPLACE ".+" "$<TARGET_OBJECTS:\\0>" OUTPUT
 add_library(etcdlab-library STATIC ${objects})
 set_target_properties(etcdlab-library PROPERTIES OUTPUT_NAME etcdlab)
 include(helper/library-target.cmake)
-include(helper/released-headers.cmake)
-etcdlab_library_target(etcdlab-library "${PROJECT_SOURCE_DIR};${ETCDLAB_FORWARDING_HEADERS}" "${ETCDLAB_DEFINITIONS}"
+etcdlab_library_target(etcdlab-library "${PROJECT_SOURCE_DIR};${PROJECT_SOURCE_DIR}/helper" "${ETCDLAB_DEFINITIONS}"
                        ${PROJECT_SOURCE_DIR}/scenarios)
 if(NOT ETCDLAB_MAIN)
     return()

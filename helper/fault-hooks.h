@@ -31,8 +31,8 @@ struct Newcomers
     /// Make a member and start it; once per name. Returns nullptr if no running member is there.
     std::function<ns3::Ptr<EtcdMember>(const std::string&)> join;
     /// Restore a snapshot (EtcdClusterHelper::Restore). Empty: not possible.
-    std::function<std::vector<ns3::Ptr<EtcdMember>>(
-        const std::vector<std::string>& members, const EtcdClusterHelper::Saved&)>
+    std::function<std::vector<ns3::Ptr<EtcdMember>>(const std::vector<std::string>& members,
+                                                    const EtcdClusterHelper::Saved&)>
         restore = {};
 };
 
@@ -88,7 +88,6 @@ class FaultHooks : public FaultSite,
     Undo Pause(const std::string& member) override;
     bool MoveLeader(const std::string& to) override;
     void Defragment(const std::string& member, std::optional<Duration> takes) override;
-    /// @internal
     void AfterDefragmenting(const std::string& member, std::function<void()> done) override;
     void Compact(Answer done) override;
     void DisarmAlarms(Answer done) override;
@@ -153,7 +152,7 @@ class FaultHooks : public FaultSite,
     Newcomers m_newcomers;
     MemberOperator m_operator;
     RestartableApiServers m_apiServers;
-    std::map<std::string, int> m_restarts; //!< under way, by API server
+    std::map<std::string, int> m_restarts;                       //!< under way, by API server
     std::map<std::string, std::vector<std::string>> m_endpoints; //!< given last, by API server
     EtcdClusterHelper::Saved m_saved;
     FaultScope m_scope;

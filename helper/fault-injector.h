@@ -52,7 +52,7 @@ class FaultInjector
     /// @throws std::invalid_argument with the reason, if none can be drawn
     void AddRandom(const RandomFaultsConfig& config);
 
-    /// Call before AddRandom. @internal
+    /// Call before AddRandom.
     void SetQuorumRule(const QuorumRule& quorum)
     {
         m_scope.quorum = quorum;

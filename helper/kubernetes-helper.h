@@ -55,7 +55,7 @@ class KubernetesHelper
     /// See NodeSite.
     Undo StopNode(const std::string& node, bool withoutPower);
 
-    /// Whether a node is down or shutting down. Its API server may still be exiting. @internal
+    /// Whether a node is down or shutting down. Its API server may still be exiting.
     bool IsNodeStopped(const std::string& node) const
     {
         return m_stoppedNodes.contains(node) && m_stoppedNodes.at(node) > 0;

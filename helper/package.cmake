@@ -32,9 +32,11 @@ write_basic_package_version_file(package/etcdlab-config-version.cmake COMPATIBIL
 install(FILES ${PROJECT_BINARY_DIR}/package/etcdlab-config.cmake ${PROJECT_BINARY_DIR}/package/etcdlab-config-version.cmake
               helper/find-ns3.cmake helper/library-target.cmake DESTINATION lib/cmake/etcdlab COMPONENT library)
 install(TARGETS etcdlab-library etcdlab-main DESTINATION lib COMPONENT library)
-install(CODE "set(source \"${PROJECT_SOURCE_DIR}\")
-              set(generated \"${ETCDLAB_FORWARDING_HEADERS}\")" COMPONENT library)
-install(SCRIPT helper/install-headers.cmake COMPONENT library)
+foreach(folder ${ETCDLAB_PURE_FOLDERS} ${ETCDLAB_SIMULATED_FOLDERS} model)
+    file(GLOB headers CONFIGURE_DEPENDS ${folder}/*.h)
+    install(FILES ${headers} DESTINATION include/etcdlab/${folder} COMPONENT library)
+endforeach()
+install(DIRECTORY helper/ns3 DESTINATION include/etcdlab COMPONENT library)
 set(CPACK_INSTALL_CMAKE_PROJECTS "${PROJECT_BINARY_DIR};${PROJECT_NAME};Unspecified;/")
 
 set(CPACK_GENERATOR DEB)

@@ -19,7 +19,7 @@ inline constexpr std::int64_t KUBERNETES_STREAMS = 5'000'000;
 inline constexpr std::int64_t KUBERNETES_STRIDE = 10'000;
 /// For kubelets, controllers and programs.
 inline constexpr std::int64_t CLUSTER_STREAM = 6'000'000;
-inline constexpr std::int64_t CONTROLLER_STREAMS = 8'000'000; //!< @internal
+inline constexpr std::int64_t CONTROLLER_STREAMS = 8'000'000;
 inline constexpr std::int64_t FAULT_STREAMS = 9'000'000;
 
 /// The distance between the streams of two things of one kind.

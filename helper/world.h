@@ -19,7 +19,7 @@
 namespace etcdlab
 {
 
-class LeaderController; //!< @internal
+class LeaderController;
 
 /// The world of any scenario: a PlainWorld with a Kubernetes cluster, faults, Prometheus, network
 /// conditions, and observers.
@@ -166,7 +166,7 @@ class World : public PlainWorld
     LoadObservers m_loadBegins;
     JoinObservers m_joined;
     WatchRecorder m_watchRecorder;
-    std::unique_ptr<FaultInjector> m_faults; //!< nullptr without faults, or before they start
+    std::unique_ptr<FaultInjector> m_faults;   //!< nullptr without faults, or before they start
     std::map<std::string, int> m_stoppedNodes; //!< by how many faults
     std::optional<Duration> m_loadBegin;
     NetworkConditions m_conditions;

@@ -52,8 +52,8 @@ add() {
             --quick-tests) need "${build[@]}" libgtest-dev python3 nodejs ;; # Node.js runs the web app's modules
             --default-tests) need python3-pandas python3-matplotlib ;;       # for the Python package and the manual's examples
             --linters) need "${build[@]}" libgtest-dev git clang-format clang-tidy shellcheck flake8 mypy mkdocs && need_npm ;;
-            --integration) # tshark reads packets, Valgrind counts instructions, and Clang lists the library's declarations
-                need prometheus tshark valgrind zsh fish python3-clang ;;
+            --integration) # tshark reads packets, and Valgrind counts instructions
+                need prometheus tshark valgrind zsh fish ;;
             --browser) # layout tests need Arial's widths, which Liberation has; npm fetches axe, which checks accessibility
                 need chromium chromium-driver python3-selenium fonts-liberation && need_npm ;;
             --firefox) need firefox-esr python3-selenium ;;

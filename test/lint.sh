@@ -63,13 +63,13 @@ if ((${#cpp[@]} > 0)); then
         echo "The format of C++ is not checked: that needs clang-format 14, which Debian 12 has" >&2
     fi
     # Most of the time goes into the headers that files share, so those below one folder (model/etcd, test/analysis) are read as
-    # one, and in analysis/ those of each folder. A forwarding header has no code.
-    while read -r file; do
+    # one, and in analysis/ those of each folder.
+    for file in "${cpp[@]}"; do
         group=$(dirname "$file")
         [[ $group == analysis/* ]] || group=$(cut -d / -f 1,2 <<<"$group")
         ! grep -qE '^(main|LLVMFuzzerTestOneInput)\(' "$file" || group=${file%.cc} # a group cannot have two programs
         echo "#include \"$file\"" >>"$work/${group//\//-}.cc"
-    done < <(grep -L '^// This header has moved' "${cpp[@]}")
+    done
     files=$(IFS='|'; echo "${cpp[*]//./\\.}")
     echo "Running clang-tidy on ${#cpp[@]} files, which takes about half a minute for each folder"
     check xargs --no-run-if-empty -P "$(nproc)" -I {} clang-tidy --quiet "${analyzer[@]}" --header-filter="/($files)$" {} -- \

@@ -20,9 +20,9 @@ case ${1:-} in
         [[ -z $missing ]] || fail "These files have no SPDX-License-Identifier:"$'\n'"$missing"
         ;;
     cycles)
-        # tsort fails on a cycle. Forwarding headers do not count.
-        grep -rL '^// This header has moved' --include='*.cc' --include='*.h' model helper analysis |
-            xargs grep -H '^#include "' | sed -E 's|^(.*)/[^/]*:#include "(.*)/[^/]*"|\1 \2|' | sort -u | tsort | grep -x model/raft
+        # tsort fails on a cycle.
+        grep -rH '^#include "' --include='*.cc' --include='*.h' model helper analysis |
+            sed -E 's|^(.*)/[^/]*:#include "(.*)/[^/]*"|\1 \2|' | sort -u | tsort | grep -x model/raft
         grep -rHoE '(from|@import) "[^"]+"' analysis/app/web --include='*.ts' --include='*.css' | while IFS=: read -r file import; do
             import=${import#*\"}
             echo "${file%/*} $(realpath -m --relative-to=. "${file%/*}/${import%\"}/..")"

@@ -24,7 +24,7 @@ struct ClusterLog
     Revision kept = 0;      //!< they have all of the parent's changes up to here
     Revision revision = 0;  //!< at which the cluster began; above `kept` if it was raised
 
-    QuorumRule quorum = {}; //!< @internal
+    QuorumRule quorum = {};
 };
 
 /**

@@ -51,7 +51,7 @@ struct DurabilityOptions
     /// writes are lost, which is only counted.
     std::optional<Revision> kept = std::nullopt;
 
-    QuorumRule quorum = {}; //!< @internal
+    QuorumRule quorum = {};
 };
 
 struct DurabilityResult

@@ -58,8 +58,8 @@ struct ClosedFormInput
     /// Members that do not answer the leader. They count for N; the others must be a quorum.
     std::vector<std::string> away = {};
     std::map<std::string, Duration> slow = {}; //!< how much longer each sync of a member takes
-    bool tls = false;                          //!< Of the clients. @internal
-    QuorumRule quorum = {};                    //!< @internal
+    bool tls = false;                          //!< Of the clients.
+    QuorumRule quorum = {};
 };
 
 struct ProxyHop

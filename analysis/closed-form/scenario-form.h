@@ -23,7 +23,7 @@ struct ClusterCondition
     std::vector<std::string> Present() const;
     /// Whether this member is present, and a majority with it.
     bool CanLead(const std::string& member) const;
-    /// The same with a commit quorum of this rule. @internal
+    /// The same with a commit quorum of this rule.
     bool CanLeadUnder(const QuorumRule& quorum, const std::string& member) const;
 };
 

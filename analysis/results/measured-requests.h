@@ -26,10 +26,10 @@ LatencyMs(const RequestRecord* request)
     return Milliseconds(request->end - request->start);
 }
 
-/// All but the warm-up. @internal
+/// All but the warm-up.
 RequestList MeasuredRequests(const std::vector<RequestRecord>& requests);
 
-/// The requests of each client, member or operation, in their order. @internal
+/// The requests of each client, member or operation, in their order.
 std::vector<RequestList> GroupedBy(const RequestList& requests, std::string RequestRecord::*field);
 
 /// The measured requests of each client, in their order.
@@ -38,19 +38,19 @@ std::vector<RequestList> MeasuredByClient(const std::vector<RequestRecord>& requ
 /// From the first start of a measured request to the last.
 Window ArrivalWindow(const std::vector<RequestRecord>& requests);
 
-/// Of the successful requests, or 0 if there are none. @internal
+/// Of the successful requests, or 0 if there are none.
 double MeanLatencyMs(std::span<const RequestRecord* const> requests);
 
-/// Whether the two halves of these requests have about the same mean latency. @internal
+/// Whether the two halves of these requests have about the same mean latency.
 bool HasSettled(const RequestList& requests);
 
-/// By how much the mean latency exceeds the lowest, at the member where that is most. @internal
+/// By how much the mean latency exceeds the lowest, at the member where that is most.
 double QueueingMs(const RequestList& requests);
 
-/// Whether latency has settled, and for so long that this is more than a pause in its rise. @internal
+/// Whether latency has settled, and for so long that this is more than a pause in its rise.
 bool HasLevelledOff(const RequestList& requests);
 
-/// When etcd first rejected a request because the database had reached its quota. @internal
+/// When etcd first rejected a request because the database had reached its quota.
 std::optional<Duration> DatabaseFullAt(const std::vector<RequestRecord>& requests);
 
 /// The longest of the clients' shortest latencies, with the warm-up: about an RTT to a quorum.

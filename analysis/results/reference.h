@@ -48,8 +48,8 @@ struct ReferenceFigure
     double resolution = 0; //!< the measured value is rounded to multiples of this
     double tolerance = 0;  //!< allowed share of the measured value; not for several values
     std::string fitted;    //!< the constant derived from this figure; empty: it is predicted
-    bool isRatio = false;  //!< Whether the value is divided by that of `less` instead. @internal
-    bool missed = false;   //!< Whether the model is known to be outside the tolerance. @internal
+    bool isRatio = false;  //!< Whether the value is divided by that of `less` instead.
+    bool missed = false;   //!< Whether the model is known to be outside the tolerance.
 };
 
 /// Figures measured under the same conditions. The page shows them as a table.
@@ -58,7 +58,7 @@ struct ReferenceGroup
     std::string title;
     std::string text; //!< how they were measured, and what else the table does not say
     std::vector<ReferenceFigure> figures;
-    std::string regime = {}; //!< Its row in the summary of the accuracy. @internal
+    std::string regime = {}; //!< Its row in the summary of the accuracy.
 };
 
 struct Reference

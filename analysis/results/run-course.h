@@ -76,7 +76,7 @@ struct RunCourse
     Window window;
     std::vector<LoggedState> states; //!< by time; at most one for a member and a moment
     std::vector<LoggedFault> faults; //!< by start
-    QuorumRule quorum = {};          //!< @internal
+    QuorumRule quorum = {};
 };
 
 /// Whether a message is logged outside the window, too: those of elections, and snapshots.

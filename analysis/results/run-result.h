@@ -31,7 +31,7 @@
 namespace etcdlab
 {
 
-/// A time in which a member heard from a leader, but was more than an election timeout behind. @internal
+/// A time in which a member heard from a leader, but was more than an election timeout behind.
 struct CatchUp
 {
     Duration length{0};
@@ -57,8 +57,7 @@ struct MemberResult
     std::uint64_t clientReceivedWireBytes = 0; //!< TCP payload, with gRPC and HTTP/2 framing
     std::uint64_t clientSentWireBytes = 0;     //!< likewise
     std::string site = {};                     //!< where it stands; empty: not known
-    std::optional<CatchUp> catchUp =
-        {}; //!< The one that has not ended, or else the longest. @internal
+    std::optional<CatchUp> catchUp = {};       //!< The one that has not ended, or else the longest.
     bool operator==(const MemberResult&) const = default;
 };
 
@@ -149,7 +148,7 @@ struct Intervals
 {
     Bounds throughput;
     std::map<std::string, LatencyBounds> latency; //!< By operation, over all members.
-    /// As in Summary::phases. @internal
+    /// As in Summary::phases.
     std::map<std::string, std::map<std::string, LatencyBounds>> phases = {};
     bool operator==(const Intervals&) const = default;
 };
@@ -161,7 +160,7 @@ struct Utilization
     static constexpr const char* DISK = "disk";
     static constexpr const char* LINK = "link";
     static constexpr const char* LINE = "line";
-    /// Of a link, as a share of what TCP achieves with it. @internal
+    /// Of a link, as a share of what TCP achieves with it.
     static constexpr const char* LOSS = "loss";
     static constexpr const char* WINDOW = "window";   //!< Of flow control: without place and share.
     static constexpr const char* NETWORK = "network"; //!< Likewise, of a user's ns-3 program.
@@ -202,11 +201,11 @@ struct RunFacts
     std::string congestedLine = {};            //!< See CongestedLine.
     std::vector<ExpiredLease> expiredLeases = {};
     // Results before 0.7.0 lack the rest.
-    std::optional<Duration> loadBegin = {};  //!< The time from which faults count. @internal
-    std::optional<Timelines> timelines = {}; //!< Not of real members or users' networks. @internal
-    std::optional<ClientView> clients = {};  //!< @internal
-    std::optional<Conditions> conditions = {}; //!< @internal
-    bool hadControlRun = false; //!< Whether `bottleneck` is that of a control run. @internal
+    std::optional<Duration> loadBegin = {};  //!< The time from which faults count.
+    std::optional<Timelines> timelines = {}; //!< Not of real members or users' networks.
+    std::optional<ClientView> clients = {};
+    std::optional<Conditions> conditions = {};
+    bool hadControlRun = false; //!< Whether `bottleneck` is that of a control run.
     bool operator==(const RunFacts&) const = default;
 };
 
@@ -239,7 +238,7 @@ struct KubernetesResult
     Duration end{0};
     /// Whether the probe ran from `begin` to `end`. Its requests are in `api`.
     bool probed = false;
-    Duration deadline = DEFAULT_DEADLINE; //!< The scenario's. @internal
+    Duration deadline = DEFAULT_DEADLINE; //!< The scenario's.
 };
 
 /// The values of a metric, e.g. by node or by member.
@@ -261,9 +260,9 @@ struct RunResult
     /// With batching that can happen before it limits anything, so it is not in `utilization`.
     std::optional<Utilization> fsyncBound = {};
     std::vector<LineSample> lineSamples = {}; //!< By line, class of traffic, and time.
-    /// A link that carries about as much as TCP can with its packet loss. @internal
+    /// A link that carries about as much as TCP can with its packet loss.
     std::optional<Utilization> lossBound = {};
-    QuorumRule quorum = {}; //!< @internal
+    QuorumRule quorum = {};
 };
 
 } // namespace etcdlab

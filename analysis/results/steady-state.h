@@ -50,22 +50,22 @@ struct SteadyState
     /// was too short to meet: "slow fsyncs of e1". Empty if there is none.
     std::string unsampled = {};
     double unsampledFactor = 0; //!< How many times as long the run must be for that.
-    /// Whether the database reached its quota, which ends any steady state. @internal
+    /// Whether the database reached its quota, which ends any steady state.
     bool filledDatabase = false;
-    /// If a control run showed that latency was still rising: its mean in the second half of that. @internal
+    /// If a control run showed that latency was still rising: its mean in the second half of that.
     std::optional<double> laterLatencyMs = {};
 };
 
 /// @param result with its requests, members, outcomes and utilization
 SteadyState AnalyzeSteadyState(const Scenario& scenario, const RunResult& result);
 
-/// The same if it is already known whether the run was overloaded. @internal
+/// The same if it is already known whether the run was overloaded.
 SteadyState AnalyzeWithOverload(const Scenario& scenario,
                                 const RunResult& result,
                                 const std::optional<Overload>& overload);
 
 /// The same if a control run has shown that the run is not overloaded. The latency to which that run
-/// rises also shows whether this one ended, or met its first fault, too early. @internal
+/// rises also shows whether this one ended, or met its first fault, too early.
 SteadyState AnalyzeRampUp(const Scenario& scenario,
                           const RunResult& result,
                           const RunResult& control);

@@ -192,11 +192,8 @@ void Describe(SummaryVisitor& v, KubernetesSummary& k);
 void Describe(SummaryVisitor& v, Availability& a);
 void Describe(SummaryVisitor& v, Outcomes& o);
 void Describe(SummaryVisitor& v, Window& w);
-/// @internal
 void Describe(SummaryVisitor& v, Timelines& t);
-/// @internal
 void Describe(SummaryVisitor& v, Conditions& c);
-/// @internal
 void Describe(SummaryVisitor& v, ClientView& c);
 
 } // namespace etcdlab

@@ -19,7 +19,7 @@
 namespace etcdlab
 {
 
-/// The requests of one kind in one phase. @internal
+/// The requests of one kind in one phase.
 struct PhaseStatistics
 {
     LatencyStatistics latency; //!< Of those that succeeded.
@@ -50,7 +50,7 @@ struct Summary
     Traffic traffic; //!< of the measured load; older results have none
     std::optional<KubernetesSummary> kubernetes;
     std::map<std::string, MetricValues> metrics; //!< by name; only those that the scenario asks for
-    /// See RequestsByPhase. A kind without a successful request is left out. @internal
+    /// See RequestsByPhase. A kind without a successful request is left out.
     std::map<std::string, std::map<std::string, PhaseStatistics>> phases;
     bool operator==(const Summary&) const = default;
 };

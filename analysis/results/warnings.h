@@ -17,7 +17,7 @@ struct WarningKind
     std::string_view code;
     std::string_view meaning;
     bool ofScenario = false; //!< Whether it is known before a run, so that commands print it first.
-    /// It is printed only next to one of these metrics. With none, it is only recorded. @internal
+    /// It is printed only next to one of these metrics. With none, it is only recorded.
     MetricGroups affects = metric_group::ALL;
 };
 
@@ -30,7 +30,7 @@ WarningKind KindOfWarning(std::string_view code);
 /// "the leader's CPU (e1, 99 % busy)"
 std::string BottleneckText(const Utilization& bottleneck, const std::string& leader);
 
-/// Of an overloaded run. Its bottleneck is that without faults, and so is the leader. @internal
+/// Of an overloaded run. Its bottleneck is that without faults, and so is the leader.
 std::string BottleneckTextOf(const RunFacts& facts);
 
 /// Give a result its throughput, intervals, conditions, bottleneck and warnings, and correct `until.met`.

@@ -15,7 +15,6 @@ namespace etcdlab
 {
 
 /// A leader is silent if no quorum has heard it for more heartbeats than this. One may be late.
-/// @internal
 inline constexpr int SILENT_HEARTBEATS = 2;
 
 /// Listens to what each member learns about its leader. Make it before the world runs. The world must

@@ -26,7 +26,7 @@ class RunCollector
     {
         bool samples = false;   //!< Whether to sample the members, for members.csv.
         bool judges = false;    //!< Whether to record the clients' history for Judge.
-        bool timelines = false; //!< Whether to record them. Collect then simulates on. @internal
+        bool timelines = false; //!< Whether to record them. Collect then simulates on.
     };
 
     RunCollector(World& world, Options options);

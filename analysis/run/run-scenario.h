@@ -89,9 +89,9 @@ struct RunWatch
     bool samples = false; //!< whether to sample the members, for members.csv
     /// Called as World::Progress is. What it throws ends the run.
     std::function<void(const RunSoFar&)> look = {};
-    /// Whether a run with faults is judged, which can take longer than a short run itself. @internal
+    /// Whether a run with faults is judged, which can take longer than a short run itself.
     bool judges = true;
-    /// Whether a run with faults finds out if it would be overloaded without them. @internal
+    /// Whether a run with faults finds out if it would be overloaded without them.
     bool findsHealthyOverload = true;
 };
 

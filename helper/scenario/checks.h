@@ -21,16 +21,16 @@ void CheckNodes(const TopologyConfig& topology, const Document& document);
 void CheckScenario(const Scenario& scenario, const Document& document);
 
 /// Refuse a run whose settings ask for too many requests. This is no part of CheckScenario, because
-/// the results of such runs must still open. @throws InputError @internal
+/// the results of such runs must still open. @throws InputError
 void CheckRunSize(const Scenario& scenario);
 
-/// The limit that CheckRunSize applies. @param settings those to reduce @throws InputError @internal
+/// The limit that CheckRunSize applies. @param settings those to reduce @throws InputError
 void CheckRequestCount(double requests, const std::string& settings);
 
-/// Checks of keys whose meaning only a layer above the library knows. CheckScenario runs them last. @internal
+/// Checks of keys whose meaning only a layer above the library knows. CheckScenario runs them last.
 std::vector<void (*)(const Scenario&, const Document&)>& FurtherScenarioChecks();
 
-/// The part of CheckScenario that concerns regions. @internal
+/// The part of CheckScenario that concerns regions.
 void CheckRegions(const Scenario& scenario, const Document& document);
 
 /// For sites and routers. Letters of other scripts, blanks and signs may stand inside: "São Paulo".

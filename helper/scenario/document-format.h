@@ -19,7 +19,7 @@ namespace etcdlab
 /// The deepest nesting of lists and objects in a document. A scenario needs 4 levels.
 inline constexpr std::size_t MAX_NESTING = 20;
 
-/// A value with its place takes several hundred bytes, so a file's size alone is no limit. @internal
+/// A value with its place takes several hundred bytes, so a file's size alone is no limit.
 inline void
 CheckValueCount(std::size_t values, const std::string& label)
 {

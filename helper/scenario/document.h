@@ -43,7 +43,7 @@ struct Document
     /// @param kind the kind of shipped file: "scenario", "plan" or "profile"
     std::filesystem::path FileAt(std::string_view pointer, const std::string& kind) const;
 
-    /// Record in a scenario what a reader has left out or assumed. Each note becomes a warning. @internal
+    /// Record in a scenario what a reader has left out or assumed. Each note becomes a warning.
     void Note(const std::string& text);
 
     /// @throws InputError with the value's place

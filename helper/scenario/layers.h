@@ -29,7 +29,7 @@ void Merge(Document& base, const Document& over);
 /// The keys in a path with dots ("member.disk"), or in a JSON pointer ("/links/api-e1/rtt").
 std::vector<std::string> SettingKeys(const std::string& path);
 
-/// Whether the path of "path=value" begins with these keys. @internal
+/// Whether the path of "path=value" begins with these keys.
 bool SetsBelow(const std::string& setting, const std::vector<std::string>& keys);
 
 /**

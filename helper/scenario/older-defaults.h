@@ -22,7 +22,7 @@ void KeepPrivateLinks(Document& document);
 bool HasAutomaticLengths(const nlohmann::json& scenario);
 
 /// Whether faults would make the load an open loop: the scenario chooses no load, and its defaults
-/// are newer than 0.6.0. @internal
+/// are newer than 0.6.0.
 bool HasDefaultLoad(const nlohmann::json& scenario);
 
 /// The settings with which to read what a release wrote: none if its defaults are today's.

@@ -20,7 +20,7 @@ namespace etcdlab
  */
 LinkTrace ReadTrace(std::string_view text, const std::string& label);
 
-/// The same with a link's `trace_columns`. @param notes takes what was left out or assumed. @internal
+/// The same with a link's `trace_columns`. @param notes takes what was left out or assumed.
 LinkTrace ReadTraceColumns(std::string_view text,
                            const std::string& label,
                            const std::string& columns,

@@ -28,7 +28,6 @@ namespace etcdlab
 {
 
 /// Kubernetes' objective for API calls on single objects (SIG Scalability's API call latency SLO).
-/// @internal
 inline constexpr Duration DEFAULT_DEADLINE = std::chrono::seconds(1);
 
 /// The name in scenario files.
@@ -69,13 +68,13 @@ struct Scenario
     std::optional<AutomaticConfig> automatic = {};          //!< Likewise. The reader sets it.
     std::map<std::string, InterfaceConfig> interfaces = {}; //!< By node, site or "all".
     std::map<std::string, FlowConfig> background = {};      //!< By the flow's name.
-    std::optional<Duration> deadline = {};                //!< If unset, DEFAULT_DEADLINE. @internal
-    std::vector<std::string> objectives = {};             //!< Only commands check them. @internal
-    std::map<std::string, FailureRate> failureRates = {}; //!< By kind of failure. @internal
-    std::optional<std::string> distribution = {};         //!< The reader applies it. @internal
-    std::vector<std::string> readerNotes = {};            //!< @internal
-    std::optional<QuorumRule> quorum = {};                //!< @internal
-    std::optional<LeaderPolicyConfig> leaderPolicy = {};  //!< @internal
+    std::optional<Duration> deadline = {};                  //!< If unset, DEFAULT_DEADLINE.
+    std::vector<std::string> objectives = {};               //!< Only commands check them.
+    std::map<std::string, FailureRate> failureRates = {};   //!< By kind of failure.
+    std::optional<std::string> distribution = {};           //!< The reader applies it.
+    std::vector<std::string> readerNotes = {};
+    std::optional<QuorumRule> quorum = {};
+    std::optional<LeaderPolicyConfig> leaderPolicy = {};
 
     bool operator==(const Scenario&) const = default;
 
@@ -87,13 +86,12 @@ struct Scenario
     std::vector<std::string> FreeOfCharge() const;
     /// Whether latencies depend on random numbers, or on disks and processors, whose work comes in bursts.
     bool LeavesLatencyToChance() const;
-    /// Whether it has scheduled or random faults. @internal
+    /// Whether it has scheduled or random faults.
     bool HasFaults() const;
     /// Whether its load goes on as it begins: it has no faults, Kubernetes cluster or logged
     /// requests, and its network does not change.
     bool HasSteadyState() const;
 
-    /// @internal
     QuorumRule Quorum() const
     {
         return quorum.value_or(QuorumRule());
@@ -121,7 +119,7 @@ struct Scenario
     /// The lines that those links pass, and the network interfaces. Empty if the scenario has neither
     /// shared lines, routers, interfaces, background traffic, traces nor queue disciplines.
     std::vector<LineConfig> AllLines() const;
-    /// Whether any two nodes have a link, so that none forwards. @internal
+    /// Whether any two nodes have a link, so that none forwards.
     bool IsFullMesh() const;
     /// The routes while no link is down.
     Routes AllRoutes() const;

@@ -37,11 +37,11 @@ struct TopologyConfig
     bool estimatedDelays = false;
     std::optional<Duration> convergence = {};          //!< If unset, DEFAULT_CONVERGENCE.
     std::map<std::string, std::uint64_t> workers = {}; //!< How many are in each site.
-    std::map<std::string, std::vector<std::string>> regions = {}; //!< The sites in each. @internal
+    std::map<std::string, std::vector<std::string>> regions = {}; //!< The sites in each.
 
     /// The site of a node; empty: none.
     std::string SiteOf(const std::string& node) const;
-    /// The nodes in each site and in each region. Faults can name either. @internal
+    /// The nodes in each site and in each region. Faults can name either.
     std::map<std::string, std::vector<std::string>> FailureDomains() const;
 
     bool operator==(const TopologyConfig&) const = default;

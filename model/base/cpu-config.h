@@ -25,12 +25,11 @@ struct CpuConfig
     Duration messageWakeup{0};  //!< idle time per Raft message received
     Duration sync{0};           //!< work per sync of the log, while the disk is busy with it
     Duration scrape{4'000'000}; //!< work per answer at /metrics
-    std::optional<Duration> batchedRequest =
-        {};                                //!< Of `request`, what batches do not share. @internal
-    std::optional<double> timeFactor = {}; //!< Multiplies all work. @internal
+    std::optional<Duration> batchedRequest = {}; //!< Of `request`, what batches do not share.
+    std::optional<double> timeFactor = {};       //!< Multiplies all work.
     auto operator<=>(const CpuConfig&) const = default;
 
-    /// Whether requests, messages and entries need no work, whatever their size. @internal
+    /// Whether requests, messages and entries need no work, whatever their size.
     bool IsIdeal() const
     {
         return request + message + apply == Duration{0};

@@ -25,8 +25,8 @@ struct CpuWork
     Duration asked{0};     //!< when it began to wait for a core
     Duration begin{0};     //!< when it got the core
     Duration end{0};
-    Duration wakeup{0}; //!< The part of it that a larger batch would have shared. @internal
-    /// All that its goroutine has worked so far, without wake-ups; 0 if it is not serial. @internal
+    Duration wakeup{0}; //!< The part of it that a larger batch would have shared.
+    /// All that its goroutine has worked so far, without wake-ups; 0 if it is not serial.
     Duration serial{0};
 };
 
@@ -69,14 +69,14 @@ class ProcessCpu
         m_worked = std::move(handler);
     }
 
-    /// @param pace returns how long some work takes at present. @internal
+    /// @param pace returns how long some work takes at present.
     void SetPace(std::function<Duration(Duration now, Duration work)> pace)
     {
         m_pace = std::move(pace);
     }
 
     /// Run for a goroutine that does its work in order.
-    /// @param serial its total, to which this adds. See CpuWork. @internal
+    /// @param serial its total, to which this adds. See CpuWork.
     CpuWork RunSerial(
         Duration now, Duration wakeup, Duration work, const char* what, Duration& serial)
     {

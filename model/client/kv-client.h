@@ -92,9 +92,8 @@ class KvClient : public Application
     /// Start it again. @param endpoints where it sends its requests from now on
     void StartProcess(std::vector<Endpoint> endpoints);
 
-    /// Whether it has power and its process runs. @internal
+    /// Whether it has power and its process runs.
     bool IsRunning() const;
-    /// @internal
     std::vector<GrpcChannel*> GetChannels() const;
 
     /// Called when a request is made. Its record has no end yet.

@@ -62,7 +62,7 @@ struct StatusReply : MemberAnswer
 
     raft::Term term;
     const EtcdVersion& version;
-    raft::Index appliedIndex = 0; //!< @internal
+    raft::Index appliedIndex = 0;
 };
 
 /// A KV or lease call ready to be made.

@@ -40,9 +40,9 @@ struct MemberConfig
     DiskConfig disk;
     BackendConfig backend;
     CpuConfig cpu;
-    std::optional<bool> peerTls = {}; //!< If unset, as the scenario's clients. @internal
-    ByteSize databaseSize{0};         //!< Of data that no request touches. @internal
-    QuorumRule quorum = {};           //!< Not a setting of a member, but the scenario's. @internal
+    std::optional<bool> peerTls = {}; //!< If unset, as the scenario's clients.
+    ByteSize databaseSize{0};         //!< Of data that no request touches.
+    QuorumRule quorum = {};           //!< Not a setting of a member, but the scenario's.
 
     /// @throws std::out_of_range if there is no such version
     const EtcdVersion& Version() const

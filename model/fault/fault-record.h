@@ -21,7 +21,6 @@ struct FaultRecord
     /// The answer to a change of members, "ok" or an error. Empty if there was none.
     std::string result = {};
     /// The nodes or processes that it acted on; of a partition, the group with the fewest members.
-    /// @internal
     std::vector<std::string> targets = {};
     bool operator==(const FaultRecord&) const = default;
 };

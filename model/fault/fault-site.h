@@ -57,7 +57,7 @@ class FaultSite
     virtual bool MoveLeader(const std::string& to) = 0;
     /// etcdctl defrag. @param takes how long; unset: as long as such a store takes
     virtual void Defragment(const std::string& member, std::optional<Duration> takes) = 0;
-    /// Calls `done` once the member is no longer defragmenting, if the site can tell. @internal
+    /// Calls `done` once the member is no longer defragmenting, if the site can tell.
     virtual void AfterDefragmenting(const std::string& /*member*/, std::function<void()> /*done*/)
     {
     }

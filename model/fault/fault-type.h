@@ -37,7 +37,7 @@ struct FaultScope
     std::map<std::string, std::vector<std::string>> sites = {}; //!< the nodes in each
     std::vector<std::string> routers = {};
     std::set<NodePair> lines = {}; //!< the ends of the lines that sites share
-    QuorumRule quorum = {};        //!< @internal
+    QuorumRule quorum = {};
 };
 
 /// Why a fault cannot apply.
@@ -55,7 +55,7 @@ struct Struck
     /// For a fault that ends by itself: calls its argument then. A change of members sends its request
     /// here, and passes the answer.
     std::function<void(FaultSite::Answer)> ask = {};
-    std::vector<std::string> targets = {}; //!< See FaultRecord::targets. @internal
+    std::vector<std::string> targets = {}; //!< See FaultRecord::targets.
 };
 
 /// Random numbers, uniform in [0, 1).

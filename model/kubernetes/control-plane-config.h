@@ -33,7 +33,7 @@ struct LeaderElectionConfig
 
     auto operator<=>(const LeaderElectionConfig&) const = default;
 
-    /// ReleaseOnCancel, of OpenShift's scheduler. @internal
+    /// ReleaseOnCancel, of OpenShift's scheduler.
     bool ReleasesAtShutdown(bool ofScheduler) const
     {
         return ofScheduler && preset == "openshift";
@@ -66,7 +66,7 @@ struct LoadBalancerConfig
     std::uint64_t rise = 2;
     bool closeConnections = false;
     Duration takeover = std::chrono::milliseconds(3600);
-    std::optional<bool> preempt = {}; //!< @internal
+    std::optional<bool> preempt = {};
 
     auto operator<=>(const LoadBalancerConfig&) const = default;
 

@@ -36,8 +36,8 @@ struct ApiServerConfig
     std::uint64_t serviceRangeBits = 20;
     std::uint64_t seats = 600;
     bool separateEvents = false;
-    std::optional<Duration> etcdCheckTimeout = {}; //!< @internal
-    std::optional<Duration> shutdownDelay = {};    //!< @internal
+    std::optional<Duration> etcdCheckTimeout = {};
+    std::optional<Duration> shutdownDelay = {};
     auto operator<=>(const ApiServerConfig&) const = default;
 };
 

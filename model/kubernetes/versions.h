@@ -54,10 +54,10 @@ struct KubernetesVersion
     bool kubeletCachesNode = false;
     bool kubeletReconnects = true;
     bool pollsDatabaseSize = true;
-    std::uint64_t nodeWorkers = 1; //!< @internal
-    bool taintsAtOnce = false;     //!< @internal
-    bool marksEvictions = false;   //!< @internal
-    bool adaptsToOverload = false; //!< @internal
+    std::uint64_t nodeWorkers = 1;
+    bool taintsAtOnce = false;
+    bool marksEvictions = false;
+    bool adaptsToOverload = false;
 };
 
 /// No priority and fairness, no node.k8s.io/v1.
@@ -187,12 +187,12 @@ Describe(Visitor& v, const KubernetesVersion& c)
             c.asksForQuotas,
             {.help = "Resource quotas are queried every 30 s for a namespace that has none",
              .source = "resourcequota/resource_access.go"});
-    v.Field(
-        "informed",
-        c.informed,
-        {.help = "The API server gets its own service and the namespaces from informers, renews "
+    v.Field("informed",
+            c.informed,
+            {.help =
+                 "The API server gets its own service and the namespaces from informers, renews "
                  "its identity lease every 10 s, and has a second etcd client for /readyz",
-         .source = "pkg/controlplane/apiserver/server.go, controller/kubernetesservice"});
+             .source = "pkg/controlplane/apiserver/server.go, controller/kubernetesservice"});
     v.Field(
         "starts_in_series",
         c.startsInSeries,

@@ -23,7 +23,7 @@
 namespace etcdlab
 {
 
-class ProbeChannel; //!< @internal
+class ProbeChannel;
 
 /// What a proxy needs besides its settings.
 struct ProxySetup
@@ -96,7 +96,6 @@ class TcpProxy : public Application
     bool IsRunning() const;
 
     /// Where it forwards each client's connection, by the StreamProgress::end at which it accepted it.
-    /// @internal
     std::map<std::uint64_t, GrpcChannel::Choice> GetRelays() const;
 
     /// @return the number of streams used (one per target)

@@ -60,7 +60,7 @@ struct Config
     /// Less than the snapshot's index means the snapshot's index.
     Index applied = 0;
 
-    QuorumRule quorum = {}; //!< @internal
+    QuorumRule quorum = {};
 };
 
 /// A copy of a leader's view of one follower, for tests and traces.

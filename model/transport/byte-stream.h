@@ -142,7 +142,6 @@ enum class StreamEnd
 };
 
 /// How far the two directions of a connection have come, for an observer that sees both ends.
-/// @internal
 struct StreamProgress
 {
     bool isOpen = true;    //!< False once either end has closed it, whether the other knows or not.
@@ -181,11 +180,11 @@ class ByteStream
     std::uint64_t BytesSent() const;     //!< handed to Send
     std::uint64_t BytesReceived() const; //!< handed to OnReceive's handler
 
-    /// A stream on top of another one returns that one's. @internal
+    /// A stream on top of another one returns that one's.
     virtual StreamProgress GetProgress() const;
 
   protected:
-    /// For a transport's GetProgress. @param other nullptr if either end is closed @internal
+    /// For a transport's GetProgress. @param other nullptr if either end is closed
     StreamProgress ProgressWith(const ByteStream* other) const;
 
     /// Give what has arrived to the handler, if there is one. The caller keeps this object alive.

@@ -200,10 +200,9 @@ class Wan
     void OnReroute(std::function<void()> handler);
 
     /// Whether one direction of a link loses every packet, because it is down or its loss is 100 %.
-    /// @internal
     bool LosesAll(const std::string& from, const std::string& to) const;
 
-    /// Add what is called when the result of LosesAll or CurrentRoutes may have changed. @internal
+    /// Add what is called when the result of LosesAll or CurrentRoutes may have changed.
     void OnPathsChanged(std::function<void()> handler);
 
   protected:

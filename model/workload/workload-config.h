@@ -31,13 +31,12 @@ struct WorkloadConfig
     double keySkew = 0;                         //!< the exponent of Zipf's law
     std::string valueDistribution = "constant"; //!< around valueSize
     std::uint64_t connections = 1;              //!< to each endpoint
-    Duration duration{0}; //!< Of the measured load, instead of `count`; 0: none.
-    bool staggered =
-        false; //!< Whether API servers with a rate send at different instants. @internal
-    bool startsEmpty = false; //!< Whether reads find only keys that the run has written. @internal
+    Duration duration{0};     //!< Of the measured load, instead of `count`; 0: none.
+    bool staggered = false;   //!< Whether API servers with a rate send at different instants.
+    bool startsEmpty = false; //!< Whether reads find only keys that the run has written.
 
     static constexpr double MOST_REQUESTS = 1e8;
-    /// The default for each API server. It resolves a tenth of a bad second. @internal
+    /// The default for each API server. It resolves a tenth of a bad second.
     static constexpr double RATE_UNDER_FAULTS = 10;
     bool operator==(const WorkloadConfig&) const = default;
 };

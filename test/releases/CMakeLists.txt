@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Today's program opens the specimens of all releases, and is built with the C++ that their manuals showed.
 etcdlab_script_test(Releases system ${CMAKE_CURRENT_SOURCE_DIR}/open.py ${program})
-etcdlab_script_test(Releases.Api integration env CXX=${CMAKE_CXX_COMPILER} ${CMAKE_CURRENT_SOURCE_DIR}/api.sh ${PROJECT_BINARY_DIR})
-etcdlab_script_test(Releases.ApiScript integration ${CMAKE_CURRENT_SOURCE_DIR}/api-test.py)
 
 set(objects)
 foreach(part ${ETCDLAB_ALL_PARTS})

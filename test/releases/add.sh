@@ -36,16 +36,6 @@ mkdir cpp sweep
 # Up to 0.5.0, the examples were in the READMEs of the source folders.
 find "$source" -path "$source/build" -prune -o -name '*.md' -exec awk -v to=cpp -f "$here/../shown-files.awk" {} +
 cp "$source"/scenarios/example[s]/etcdlab-thesis.cc "$source"/scenarios/*.cc cpp # the first since 0.6.0
-# What a specimen has stays public, so nothing may enter it by accident. The list exists since 0.7.0.
-if [[ -f $source/helper/public-api.txt ]]; then
-    for archive in "$here"/*.tar.gz; do
-        [[ $archive == "$here/$version.tar.gz" ]] || tar -xzf "$archive" --one-top-level="earlier/$(basename "$archive")"
-    done
-    "$here/api.py" check "$source" earlier/*/api.txt
-    rm -r earlier
-fi
-"$here/api.py" assertions "$source" >api.cc
-"$here/api.py" names "$source" >api.txt
 (cd "$source" && cp --parents scenarios/{.,plans,profiles}/*.{json,csv} "$work")
 find scenarios -name '*.schema.json' -delete
 "$here/defaults.py" "$program" >defaults.jsonl
@@ -94,7 +84,6 @@ if grep -q '^init ' options.txt; then
     etcdlab init --out starter.yaml >/dev/null
     sed -i '/yaml-language-server/d' starter.yaml # the path of the schema
     etcdlab run shared-line --set workload.count=12 --set workload.warmup=0 --out results/lines >/dev/null
-    etcdlab schema --attributes | awk -f "$here/attributes.awk" >attributes.txt
 fi
 
 if grep -rlF -e "$work" -e "$source" -e "$(dirname "$program")" . >&2; then

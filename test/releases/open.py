@@ -79,12 +79,6 @@ class Specimen:
                    for key in now | then if now.get(key) != then.get(key)}
         self.assertFalse(changed, "\n".join(["helper/scenario/older-defaults.cc lacks:", *changed]))
 
-    def test_attributes(self):
-        for file in self.folder.glob("attributes.txt"):
-            today = subprocess.check_output(["awk", "-f", Path(__file__).with_name("attributes.awk")], text=True,
-                                            input=self.etcdlab("schema", "--attributes"))
-            self.assertLessEqual(set(file.read_text().splitlines()), set(today.splitlines()))
-
     def test_results(self):
         for result in self.files("results/*"):
             with self.subTest(result.name):

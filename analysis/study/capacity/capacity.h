@@ -25,9 +25,8 @@ struct LoadPoint
     std::string leader = {};
     std::vector<Warning> warnings = {}; //!< Of its run.
     double seconds = 0;                 //!< How long its load lasted, with the warm-up.
-    std::string error = {}; //!< The first one, if requests failed without an overload. @internal
+    std::string error = {};             //!< The first one, if requests failed without an overload.
 
-    /// @internal
     bool IsOverloaded() const
     {
         return !sustained && error.empty();

@@ -136,7 +136,7 @@ class EtcdMember : public Application
     const KvStore& GetStore() const;
 
     /// The furthest state that it had applied, but did not know to be committed when it restarted.
-    /// nullptr if there is none. @internal
+    /// nullptr if there is none.
     const raft::SnapshotPtr& GetStateBeforeRestart() const
     {
         return m_beforeRestart;
@@ -150,7 +150,7 @@ class EtcdMember : public Application
     const Backend& GetBackend() const;
     /// Members with a full store, as far as this one knows. While there is one, all refuse puts.
     const std::set<raft::NodeId>& GetAlarms() const;
-    /// See EtcdServer::IsOutOfSpace. @internal
+    /// See EtcdServer::IsOutOfSpace.
     bool IsOutOfSpace() const;
     /// etcdctl defrag: the backend's file shrinks to what is in use. See EtcdServer::Defragment.
     void Defragment(std::optional<Duration> takes = {});
@@ -196,19 +196,19 @@ class EtcdMember : public Application
 
     bool IsRunning() const;
 
-    /// Whether its process has been started again, and is still reading its WAL. @internal
+    /// Whether its process has been started again, and is still reading its WAL.
     bool IsStarting() const
     {
         return m_starting;
     }
 
-    /// Only after the first start. @internal
+    /// Only after the first start.
     bool IsDefragmenting() const
     {
         return m_server->IsDefragmenting();
     }
 
-    /// Only after the first start. @internal
+    /// Only after the first start.
     const PeerStreams& GetPeerStreams() const
     {
         return *m_peers;

@@ -48,7 +48,7 @@ class PeerStreamWriter
         return m_stream != nullptr;
     }
 
-    /// nullptr unless it is up. @internal
+    /// nullptr unless it is up.
     const ByteStream* GetStream() const
     {
         return m_stream.get();

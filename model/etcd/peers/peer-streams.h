@@ -100,7 +100,7 @@ class PeerStreams
     std::optional<Duration> ActiveSince(raft::NodeId peer) const;
 
     /// The two streams that a leader needs for a follower's copy of an entry: the one that carries
-    /// the entry, and the one that carries the response. Each is nullptr while it is down. @internal
+    /// the entry, and the one that carries the response. Each is nullptr while it is down.
     std::array<const ByteStream*, 2> ReplicationStreams(raft::NodeId follower) const;
 
     /// Send messages that are ready at the same moment: each stream flushes once.

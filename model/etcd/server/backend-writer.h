@@ -33,7 +33,7 @@ class BackendWriter
     BackendWriter(const BackendWriter&) = delete;
     BackendWriter& operator=(const BackendWriter&) = delete;
 
-    /// @param work gives a core the pages of a commit, and returns when it is done. @internal
+    /// @param work gives a core the pages of a commit, and returns when it is done.
     void SetWork(std::function<Duration(std::uint64_t bytes)> work)
     {
         m_work = std::move(work);
@@ -63,7 +63,6 @@ class BackendWriter
         return m_locked;
     }
 
-    /// @internal
     bool IsDefragmenting() const
     {
         return m_rewrite || (m_locked && m_next == &BackendWriter::Unlock);

@@ -68,7 +68,7 @@ class EtcdServer
     void OnDiskStuck();
     void OnDiskRecovered();
 
-    /// See KvStore::Preload. Call it before Restore. @internal
+    /// See KvStore::Preload. Call it before Restore.
     void Preload(std::uint64_t bytes)
     {
         m_store.Preload(bytes);
@@ -184,7 +184,7 @@ class EtcdServer
     }
 
     /// Whether it refuses puts. That begins when it proposes the alarm, although a backlog can delay
-    /// applying it. @internal
+    /// applying it.
     bool IsOutOfSpace() const
     {
         return m_proposedAlarms > 0 || !m_alarms.empty();
@@ -194,7 +194,6 @@ class EtcdServer
     /// applied and no read begins. @param takes how long; unset: as long as such a file takes
     void Defragment(std::optional<Duration> takes = {});
 
-    /// @internal
     bool IsDefragmenting() const
     {
         return m_backend.IsDefragmenting();

@@ -43,9 +43,9 @@ class RaftNode
         std::function<void()> writeFailed = {};
         /// The state of Raft may have changed. May be unset.
         std::function<void()> changed = {};
-        /// The loop needs a core for the next Ready. May be unset. @return when it takes that Ready. @internal
+        /// The loop needs a core for the next Ready. May be unset. @return when it takes that Ready.
         std::function<Duration()> wake = {};
-        /// The loop encodes records for the log. May be unset. @return when it is done. @internal
+        /// The loop encodes records for the log. May be unset. @return when it is done.
         std::function<Duration(std::uint64_t entries, std::uint64_t bytes)> encode = {};
     };
 

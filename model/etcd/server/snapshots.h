@@ -70,7 +70,7 @@ class Snapshots
     /// An entry is being applied. If a snapshot or a cut is due, it follows right after.
     void OnApplied(raft::Index index);
 
-    /// The log lacks the data of `database_size`, so a new member must begin with a snapshot. @internal
+    /// The log lacks the data of `database_size`, so a new member must begin with a snapshot.
     void OnMemberAdded();
 
     /// The newest snapshot, for raft::Config::currentSnapshot. It may lack the state.

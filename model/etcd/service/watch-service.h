@@ -39,7 +39,7 @@ class WatchService
         /// Runs a function once a processor has done the work of a request.
         std::function<void(std::function<void()>)> work;
         std::function<double()> random; //!< uniform in [0, 1): for progress intervals
-        ProcessCpu* cpu = nullptr;      //!< nullptr: events cost no time. @internal
+        ProcessCpu* cpu = nullptr;      //!< nullptr: events cost no time.
     };
 
     /// All references must stay valid until Stop or the destructor is called.

@@ -11,7 +11,6 @@ inline constexpr const char* ERROR_NO_LEADER = "etcdserver: no leader";
 inline constexpr const char* ERROR_COMPACTED =
     "etcdserver: mvcc: required revision has been compacted";
 inline constexpr const char* ERROR_NO_SPACE = "etcdserver: mvcc: database space exceeded";
-/// @internal
 inline constexpr const char* ERROR_TOO_MANY_REQUESTS = "etcdserver: too many requests";
 
 } // namespace etcdlab

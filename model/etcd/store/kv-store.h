@@ -83,7 +83,7 @@ class KvStore
         return m_fileBytes;
     }
 
-    /// Count data that no request touches. @internal
+    /// Count data that no request touches.
     void Preload(std::uint64_t bytes)
     {
         m_bytesInUse += bytes;

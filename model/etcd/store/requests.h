@@ -51,7 +51,7 @@ struct RangeRequest
     bool serializable = false;
     bool countOnly = false;
     /// If the key had a value before the run: its size. The store holds only what the run has written,
-    /// so that a large keyspace needs neither memory nor a phase that fills it. @internal
+    /// so that a large keyspace needs neither memory nor a phase that fills it.
     std::optional<std::uint32_t> initialBytes = {};
 };
 
@@ -126,7 +126,7 @@ struct RangeResponse
     std::int64_t count = 0; //!< keys in the range, whatever the limit
     bool more = false;
     /// The key with its RangeRequest::initialBytes, if the run has not changed it. It is sent like one
-    /// of `kvs`, but is not among them, because no write of the run corresponds to it. @internal
+    /// of `kvs`, but is not among them, because no write of the run corresponds to it.
     std::optional<KeyValue> initial = {};
 };
 

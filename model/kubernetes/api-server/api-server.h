@@ -88,7 +88,7 @@ class ApiServer : public ApiBackend
     /// True if it is connected, all its watches run and its own objects exist.
     bool IsReady() const;
 
-    /// While it shuts down, it fails /readyz. @internal
+    /// While it shuts down, it fails /readyz.
     void SetShuttingDown(bool is)
     {
         m_isShuttingDown = is;
@@ -154,7 +154,7 @@ class ApiServer : public ApiBackend
     std::size_t EtcdClients() const;
     std::size_t EtcdWatches() const;
 
-    /// The gRPC channels of its storages. There are none while it is stopped. @internal
+    /// The gRPC channels of its storages. There are none while it is stopped.
     std::vector<GrpcChannel*> GetChannels() const;
 
     /// All storages of a type, empty if it has none yet. Requests go to the first one.
@@ -229,7 +229,7 @@ class ApiServer : public ApiBackend
     std::vector<Duration> m_livenessRestarts;
     Duration m_cpuTime{0};
     std::unique_ptr<Process> m_process; //!< null while it is stopped
-    static ns3::LogComponent g_log; //!< NS_LOG=ApiServer
+    static ns3::LogComponent g_log;     //!< NS_LOG=ApiServer
 };
 
 } // namespace etcdlab::kube

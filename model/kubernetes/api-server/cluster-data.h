@@ -42,7 +42,7 @@ struct ClusterData
     std::uint64_t nextUid = 1;
     ChangeFeed feed;
     std::map<std::string, QueuedRequests> priorityLevels;
-    std::vector<const ComponentClient*> kubelets; //!< The clients of those that run. @internal
+    std::vector<const ComponentClient*> kubelets; //!< The clients of those that run.
 };
 
 } // namespace etcdlab::kube

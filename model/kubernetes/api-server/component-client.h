@@ -32,13 +32,12 @@ class ComponentClient : public ApiClient
 
     void Reconnect() override;
 
-    /// @internal
     const ApiRoute& GetRoute() const
     {
         return m_route;
     }
 
-    /// nullptr until its next request, if the last one has ended. @internal
+    /// nullptr until its next request, if the last one has ended.
     const ApiConnection* GetConnection() const
     {
         return m_connection.get();

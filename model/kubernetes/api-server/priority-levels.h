@@ -40,13 +40,13 @@ class PriorityLevels
     void Admit(std::size_t level, std::string_view flow, Duration patience, Verdict verdict);
     void Release(std::size_t level);
 
-    /// Stands for a level in Release. @internal
+    /// Stands for a level in Release.
     static constexpr std::size_t EXEMPT = SIZE_MAX;
 
-    /// Count an exempt request, whose seat the levels may lack until Release. @internal
+    /// Count an exempt request, whose seat the levels may lack until Release.
     void AdmitExempt();
 
-    /// Count a rejection. @return the Retry-After for it. @internal
+    /// Count a rejection. @return the Retry-After for it.
     Duration NoteRejection(std::size_t level);
 
     /// The number of seats that a level has now.

@@ -23,9 +23,9 @@ struct ApiResult
     int status = 200;   //!< HTTP; 0: no answer, the API server could not be reached
     std::string reason; //!< metav1.StatusReason: Conflict, NotFound, Timeout …; empty on success
     ObjectPtr object;   //!< of a request about one object
-    std::vector<ObjectPtr> items; //!< of a list, sorted by key
-    Revision revision = 0;        //!< of a list: a watch continues from here
-    Duration retryAfter = std::chrono::seconds(1); //!< With the status 429. @internal
+    std::vector<ObjectPtr> items;                  //!< of a list, sorted by key
+    Revision revision = 0;                         //!< of a list: a watch continues from here
+    Duration retryAfter = std::chrono::seconds(1); //!< With the status 429.
 
     bool Ok() const
     {

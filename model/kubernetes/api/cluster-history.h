@@ -86,7 +86,7 @@ struct ClusterHistory
     std::uint64_t workers = 0;
     std::uint64_t silentWorkers = 0; //!< At the end: still Ready, but their heartbeats fail.
     std::uint64_t strandedPods = 0;  //!< At the end: on NotReady nodes, and not yet evicted.
-    /// How long pods stay on a NotReady node. Older results lack it. @internal
+    /// How long pods stay on a NotReady node. Older results lack it.
     std::optional<Duration> toleration = {};
 
     bool operator==(const ClusterHistory&) const = default;

@@ -80,7 +80,7 @@ class Cluster
 
     /// Stop or start the scheduler and the controller manager of a control-plane node.
     void SetNodeRunning(const std::string& node, bool running);
-    /// A node is about to shut down in order. @internal
+    /// A node is about to shut down in order.
     void ReleaseLeasesOf(const std::string& node);
     /// Power the workers of a site off or on.
     void SetSiteRunning(const std::string& site, bool running);

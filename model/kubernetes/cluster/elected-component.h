@@ -28,7 +28,7 @@ class ElectedComponent
         /// Starts the work of the holder, which calls `working` after it has listed.
         std::function<std::shared_ptr<void>(const std::string& node, std::function<void()> working)>
             makeProcess;
-        bool releases = false; //!< Its lease, at a shutdown. @internal
+        bool releases = false; //!< Its lease, at a shutdown.
     };
 
     /// Starts it. @param terms takes its terms, and must outlive this object
@@ -37,7 +37,7 @@ class ElectedComponent
     /// A node has stopped, or has started again.
     void SetRunning(const std::string& node, bool running);
 
-    /// A node is about to shut down in order. @internal
+    /// A node is about to shut down in order.
     void Release(const std::string& node);
 
   private:

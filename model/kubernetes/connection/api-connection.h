@@ -50,13 +50,12 @@ class ApiConnection
     /// End it as if it had failed.
     void End();
 
-    /// The API server that it leads to; nullptr until it is established. @internal
+    /// The API server that it leads to; nullptr until it is established.
     const ApiBackend* GetServer() const
     {
         return m_established ? m_server : nullptr;
     }
 
-    /// @internal
     const ByteStream* GetStream() const
     {
         return m_stream.get();

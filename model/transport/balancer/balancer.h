@@ -103,7 +103,7 @@ class Balancer
     virtual void OnEnd(const CallEnd& /*end*/) {}
 
     /// The endpoints over which it would spread writes now, in equal shares. Unlike PickForWrite, it
-    /// changes nothing. @internal
+    /// changes nothing.
     virtual std::vector<std::size_t> Choices(const SubConnStates& states) const
     {
         std::vector<std::size_t> ready;

@@ -95,17 +95,16 @@ class GrpcChannel
     /// Called whenever a connection has become ready or failed.
     void OnChange(std::function<void()> handler);
 
-    /// An endpoint that the balancer would send writes to. @internal
+    /// An endpoint that the balancer would send writes to.
     struct Choice
     {
         const Endpoint* endpoint;
         const ByteStream* stream; //!< nullptr unless its connection is ready
     };
 
-    /// If the balancer has none, these are all endpoints, without streams. @internal
+    /// If the balancer has none, these are all endpoints, without streams.
     std::vector<Choice> Choices() const;
 
-    /// @internal
     struct ObservedPick
     {
         const Endpoint* endpoint; //!< nullptr if the call had to wait
@@ -113,13 +112,13 @@ class GrpcChannel
     };
 
     /// Where the latest write went, or before the first one, the latest read. It is unset if the balancer
-    /// is known to use all its Choices equally. @internal
+    /// is known to use all its Choices equally.
     std::optional<ObservedPick> LatestPick() const;
 
-    /// Set what is called when either may have changed. It must not use the channel. @internal
+    /// Set what is called when either may have changed. It must not use the channel.
     void OnChoices(std::function<void()> handler);
 
-    /// From now on, keepalive treats every connection as if calls were under way. @internal
+    /// From now on, keepalive treats every connection as if calls were under way.
     void PingWithoutCalls();
 
     using CallId = std::uint64_t;

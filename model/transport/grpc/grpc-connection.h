@@ -185,7 +185,6 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection>
     /// handlers must be set before.
     void Start(bool tls = false);
 
-    /// @internal
     bool UsesTls() const
     {
         return m_tls;
@@ -195,7 +194,7 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection>
     /// Without an answer it ends as if broken. Call at most once, with `time` above 0.
     void KeepAlive(KeepaliveOptions options, std::function<bool()> active);
 
-    /// Client: `active` has become true. @internal
+    /// Client: `active` has become true.
     void WakeKeepalive();
 
     /// Client: HEADERS and DATA in one write. @return bytes written

@@ -44,7 +44,7 @@ class GrpcServer
         /// False once the call is answered or cancelled, or its connection has ended.
         bool IsAwaited() const;
 
-        /// nullptr once it has ended. @internal
+        /// nullptr once it has ended.
         std::shared_ptr<const GrpcConnection> Connection() const;
 
       private:

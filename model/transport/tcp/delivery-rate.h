@@ -10,7 +10,7 @@
 namespace etcdlab
 {
 
-/// ns-3 declares SetAppLimited since 3.45, and its BBR then calls it. @internal
+/// ns-3 declares SetAppLimited since 3.45, and its BBR then calls it.
 class RateOps : public ns3::TcpRateOps
 {
   public:
@@ -43,7 +43,7 @@ class DeliveryRate : public RateOps
 
     /// Until this much more has been delivered, samples do not show what the path can carry.
     void MarkLimited(std::uint32_t flight);
-    /// The same as MarkLimited. @internal
+    /// The same as MarkLimited.
     void SetAppLimited(std::uint32_t flight) override;
 
   private:
