@@ -29,13 +29,13 @@ set(ETCDLAB_STUDIES_FOLDERS
     analysis/study/metrics analysis/study/review analysis/study/swarm analysis/study/sweep analysis/study/trust)
 set(ETCDLAB_ANALYSIS_FOLDERS analysis/study/simulator analysis/real/emulate analysis/app/server)
 
-include(${CMAKE_CURRENT_LIST_DIR}/helper/unity-build.cmake)
+include(${CMAKE_CURRENT_LIST_DIR}/helper/cmake/unity-build.cmake)
 
 # In contrib/ of an ns-3 tree this is one of its modules, with what one run needs. ns-3 looks for the names of the
 # modules it needs in this file's text: no other variable here may begin with "lib".
 if(COMMAND build_lib)
     set(ns3_modules ${libcore} ${libnetwork} ${libinternet} ${libpoint-to-point} ${libtraffic-control})
-    include(helper/ns3-module.cmake)
+    include(helper/cmake/ns3-module.cmake)
     return()
 endif()
 
@@ -56,7 +56,7 @@ endforeach()
 
 set(commit ${PROJECT_BINARY_DIR}/build-commit.cc)
 add_custom_target(etcdlab-commit BYPRODUCTS ${commit}
-                  COMMAND ${CMAKE_COMMAND} -Dout=${commit} -P ${PROJECT_SOURCE_DIR}/helper/build-commit.cmake)
+                  COMMAND ${CMAKE_COMMAND} -Dout=${commit} -P ${PROJECT_SOURCE_DIR}/helper/cmake/build-commit.cmake)
 set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 list(APPEND ETCDLAB_PURE ${commit})
 
@@ -81,7 +81,7 @@ endif()
 set(ETCDLAB_SANITIZE "" CACHE STRING "value of -fsanitize=, empty for none")
 option(ETCDLAB_BENCHMARKS "build the benchmark programs" OFF)
 
-include(helper/find-ns3.cmake)
+include(helper/cmake/find-ns3.cmake)
 find_package(Boost 1.74 REQUIRED CONFIG)
 find_package(nlohmann_json 3.11 REQUIRED)
 find_library(UTF8PROC_LIBRARY utf8proc REQUIRED)
@@ -100,7 +100,7 @@ endif()
 # __FILE__, which ns-3's logs have, names no directory of the machine that builds.
 target_compile_options(etcdlab-flags INTERFACE -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 target_include_directories(etcdlab-flags INTERFACE ${PROJECT_SOURCE_DIR})
-include(helper/fast-build.cmake)
+include(helper/cmake/fast-build.cmake)
 
 function(etcdlab_sanitize target scope sanitizers)
     # A third of the build's time is checks of null and of alignment: AddressSanitizer reports the first, x86 has no need
@@ -145,7 +145,7 @@ set(ETCDLAB_ALL_PARTS ${ETCDLAB_LIBRARY_PARTS} etcdlab-studies etcdlab-analysis)
 list(TRANSFORM ETCDLAB_LIBRARY_PARTS REPLACE ".+" "$<TARGET_OBJECTS:\\0>" OUTPUT_VARIABLE objects)
 add_library(etcdlab-library STATIC ${objects})
 set_target_properties(etcdlab-library PROPERTIES OUTPUT_NAME etcdlab)
-include(helper/library-target.cmake)
+include(helper/cmake/library-target.cmake)
 etcdlab_library_target(etcdlab-library "${PROJECT_SOURCE_DIR};${PROJECT_SOURCE_DIR}/helper" "${ETCDLAB_DEFINITIONS}"
                        ${PROJECT_SOURCE_DIR}/scenarios)
 if(NOT ETCDLAB_MAIN)
@@ -249,7 +249,7 @@ else()
     message(STATUS "gRPC is missing: `etcdlab emulate` will have no client (scenarios/setup.sh --emulation installs it)")
 endif()
 
-include(helper/package.cmake)
+include(helper/packaging/package.cmake)
 
 if(ETCDLAB_BENCHMARKS)
     add_subdirectory(test/benchmark)

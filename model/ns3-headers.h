@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The ns-3 headers that this project uses, precompiled once. ns-3's core-module.h and the like
-// are too large for that, and in ns-3 3.37 they need a correction (helper/library-target.cmake).
+// are too large for that, and in ns-3 3.37 they need a correction (helper/cmake/library-target.cmake).
 #pragma once
 
 #include <ns3/application.h>

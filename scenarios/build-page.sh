@@ -10,12 +10,12 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 if ! grep -qs '^VERSION_CODENAME=trixie' /etc/os-release; then
-    exec helper/in-debian.sh trixie scenarios/build-page.sh
+    exec helper/packaging/in-debian.sh trixie scenarios/build-page.sh
 fi
 
 scenarios/setup.sh --page
 for package in ns3 utf8proc libyaml; do
-    helper/debian-source.sh "$package" bookworm
+    helper/packaging/debian-source.sh "$package" bookworm
 done
 sources=$(scenarios/page-sources.sh)
 cmake --preset web >/dev/null

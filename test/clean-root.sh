@@ -36,12 +36,12 @@ sudo=()
 
 root=$PWD/build/$release
 "${sudo[@]}" rm -rf --one-file-system "$root"
-helper/in-debian.sh "$release" true
+helper/packaging/in-debian.sh "$release" true
 for preset in archive wheel; do
     cpack --preset $preset -B "$PWD/build/archive" >/dev/null
 done
 "${sudo[@]}" mv build/archive/etcdlab-*.{tar.gz,whl} "$root"
 "${sudo[@]}" mkdir "$root/etcdlab"
 tar --create --anchored --exclude=./{build,results,.git,.cache} . | "${sudo[@]}" tar --extract --directory "$root/etcdlab"
-helper/in-debian.sh "$release" /etcdlab/test/clean-root.sh --inside
+helper/packaging/in-debian.sh "$release" /etcdlab/test/clean-root.sh --inside
 "${sudo[@]}" rm -rf "$root/etcdlab" # the rest serves scenarios/build-page.sh

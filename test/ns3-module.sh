@@ -9,7 +9,7 @@ root=$(cd "$(dirname "$0")/.." && pwd)
 
 tree=${1:-bookworm}
 if [[ $tree =~ ^[a-z]+$ && ! -d $tree ]]; then
-    "$root/helper/debian-source.sh" ns3 "$tree"
+    "$root/helper/packaging/debian-source.sh" ns3 "$tree"
     tree=$(echo "$root/build/debian-source/ns3-$tree"/ns-3.*)
 fi
 [[ -x $tree/ns3 && -f $tree/test.py ]] ||

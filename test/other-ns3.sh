@@ -6,7 +6,7 @@
 #   test/other-ns3.sh [RELEASE]     [sid, which is Debian unstable and has the newest ns-3]
 set -euo pipefail
 cd "$(dirname "$0")/.."
-[[ ${1:-} == --inside ]] || exec helper/in-debian.sh "${1:-sid}" test/other-ns3.sh --inside "build/${1:-sid}-release"
+[[ ${1:-} == --inside ]] || exec helper/packaging/in-debian.sh "${1:-sid}" test/other-ns3.sh --inside "build/${1:-sid}-release"
 
 apt-get update >/dev/null
 apt-get dist-upgrade --yes --no-install-recommends >/dev/null

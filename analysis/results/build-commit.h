@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The commit that this program was built from. helper/build-commit.cmake writes the definition.
+// The commit that this program was built from. helper/cmake/build-commit.cmake writes the definition.
 #pragma once
 
 namespace etcdlab

@@ -15,7 +15,7 @@ namespace etcdlab
 /// @throws InputError if it is in none of these places
 std::filesystem::path ShippedDirectory();
 
-/// The directory that helper/library-target.cmake sets in a program that is linked with the library.
+/// The directory that helper/cmake/library-target.cmake sets in a program that is linked with the library.
 std::filesystem::path& ShippedDirectoryOfLibrary();
 
 /// All shipped files of a kind, by name. @param kind "scenario", "plan" or "profile"

@@ -24,7 +24,7 @@ run calm.json --set proxy.target_policy=first --set workload.type=read-back --se
 grep -q linearizable_range run/summary.json
 run calm.json --set topology.type=witness
 
-# The library's target gives its programs corrected copies of two headers of ns-3 3.37 (helper/library-target.cmake).
+# The library's target gives its programs corrected copies of two headers of ns-3 3.37 (helper/cmake/library-target.cmake).
 mapfile -t corrected < <(find "$BUILD/etcdlab-generated" -name '*singleton.h' -printf '-include%p\n')
 for program in cpp/*.cc; do
     compile "${corrected[@]}" "$program" "${@:3}" -o program

@@ -37,7 +37,7 @@ HasRunsLeft(const SweepCommandOptions& options, const study::Sweep& sweep, study
 }
 
 /// The program as others can start it. In the archive for any Linux, that is a script in bin/, and
-/// /proc/self/exe is the loader in lib/ (helper/package-archive.cmake).
+/// /proc/self/exe is the loader in lib/ (helper/packaging/package-archive.cmake).
 std::filesystem::path
 ProgramPath()
 {

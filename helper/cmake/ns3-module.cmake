@@ -23,7 +23,7 @@ file(GLOB sources CONFIGURE_DEPENDS ${folders})
 
 set(commit ${CMAKE_CURRENT_BINARY_DIR}/build-commit.cc)
 add_custom_target(etcdlab-commit BYPRODUCTS ${commit}
-                  COMMAND ${CMAKE_COMMAND} -Dout=${commit} -P ${CMAKE_CURRENT_SOURCE_DIR}/helper/build-commit.cmake)
+                  COMMAND ${CMAKE_COMMAND} -Dout=${commit} -P ${CMAKE_CURRENT_SOURCE_DIR}/helper/cmake/build-commit.cmake)
 set_source_files_properties(${commit} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
 # What users include as ns3/…; ns-3 makes headers there that lead to these.
@@ -72,7 +72,7 @@ endif()
 # Programs on top of the module. test.py looks for them where a folder `examples` would have them. A program needs the modules
 # whose headers it includes, and is left out if one of them is not enabled.
 if(ENABLE_EXAMPLES)
-    include(helper/library-target.cmake)
+    include(helper/cmake/library-target.cmake)
     file(GLOB programs CONFIGURE_DEPENDS scenarios/*.cc scenarios/examples/*.cc)
     foreach(program ${programs})
         file(STRINGS ${program} needed REGEX "^#include [<\"]ns3/.*-module\\.h")

@@ -7,7 +7,7 @@
 #
 # With ETCDLAB_UNITY_BYTES, each folder is instead split into groups with at most that much source, so that an edit recompiles less.
 function(etcdlab_join_by_folder target)
-    get_filename_component(root ${CMAKE_CURRENT_FUNCTION_LIST_DIR} DIRECTORY)
+    get_filename_component(root ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../.. ABSOLUTE)
     get_target_property(sources ${target} SOURCES)
     list(JOIN ARGN "|" trees)
     set(bytes 0)

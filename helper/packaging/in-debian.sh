@@ -3,9 +3,9 @@
 # Run a command in a root directory of another release of Debian. It is made in build/RELEASE if it is not there, and stays. Needs
 # root, or sudo.
 #
-#   helper/in-debian.sh RELEASE COMMAND [ARGUMENT...]    begins in this clone, which is at the same place there
+#   helper/packaging/in-debian.sh RELEASE COMMAND [ARGUMENT...]    begins in this clone, which is at the same place there
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 release=$1
 root=$PWD/build/$release
 refuse() { echo "This needs a root directory of Debian $release, and $1. On Debian $release itself it needs none." >&2; exit 2; }
@@ -14,7 +14,7 @@ refuse() { echo "This needs a root directory of Debian $release, and $1. On Debi
 mkdir -p build # by this user, not by root
 if ((EUID != 0)); then
     command -v sudo >/dev/null || refuse "only root can make one: run this as root, or install sudo"
-    exec sudo helper/in-debian.sh "$@"
+    exec sudo helper/packaging/in-debian.sh "$@"
 fi
 if ! command -v debootstrap >/dev/null; then
     { apt-get update && apt-get install -y --no-install-recommends debootstrap; } >/dev/null 2>&1 ||

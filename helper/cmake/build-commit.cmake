@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Writes the file `out`, which defines BuildCommit (analysis/results/build-commit.h), if that has changed. Every build runs this.
-get_filename_component(root ${CMAKE_CURRENT_LIST_DIR} DIRECTORY)
+get_filename_component(root ${CMAKE_CURRENT_LIST_DIR}/../.. ABSOLUTE)
 set(commit "$Format:%H$") # `git archive` fills it in
 find_program(GIT_PROGRAM git)
 if(GIT_PROGRAM AND EXISTS ${root}/.git)

@@ -12,7 +12,7 @@ install(TARGETS etcdlab DESTINATION bin)
 if(TARGET etcdlab-client)
     add_dependencies(etcdlab etcdlab-client)
     install(TARGETS etcdlab-client DESTINATION libexec/etcdlab)
-    # It links GPL-2.0-only code with libraries under Apache-2.0, so helper/release.sh must not distribute it.
+    # It links GPL-2.0-only code with libraries under Apache-2.0, so helper/packaging/release.sh must not distribute it.
     install(CODE [[set(staged "$ENV{DESTDIR}${CMAKE_INSTALL_PREFIX}")
                    if(DEFINED ENV{ETCDLAB_PUBLISH} AND staged MATCHES "/_CPack_Packages/")
                        file(REMOVE_RECURSE "${staged}/libexec")
@@ -27,10 +27,10 @@ install(DIRECTORY analysis/app/python/etcdlab DESTINATION lib/python3/dist-packa
 
 # For `find_package(etcdlab)`. The packages leave it out: it fits only the ns-3 that it was built with.
 include(CMakePackageConfigHelpers)
-configure_file(helper/etcdlab-config.cmake.in package/etcdlab-config.cmake @ONLY)
+configure_file(helper/cmake/etcdlab-config.cmake.in package/etcdlab-config.cmake @ONLY)
 write_basic_package_version_file(package/etcdlab-config-version.cmake COMPATIBILITY AnyNewerVersion)
 install(FILES ${PROJECT_BINARY_DIR}/package/etcdlab-config.cmake ${PROJECT_BINARY_DIR}/package/etcdlab-config-version.cmake
-              helper/find-ns3.cmake helper/library-target.cmake DESTINATION lib/cmake/etcdlab COMPONENT library)
+              helper/cmake/find-ns3.cmake helper/cmake/library-target.cmake DESTINATION lib/cmake/etcdlab COMPONENT library)
 install(TARGETS etcdlab-library etcdlab-main DESTINATION lib COMPONENT library)
 foreach(folder ${ETCDLAB_PURE_FOLDERS} ${ETCDLAB_SIMULATED_FOLDERS} model)
     file(GLOB headers CONFIGURE_DEPENDS ${folder}/*.h)
@@ -53,11 +53,11 @@ set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "bash-completion, gnuplot-nox, poppler-utils
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "prometheus, etcd-server, etcd-client, haproxy, openssl")
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS ${CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS})
 set(CPACK_PACKAGE_FILE_NAME ${PROJECT_NAME}-${PROJECT_VERSION}-linux-${CMAKE_SYSTEM_PROCESSOR}) # the archive's
-set(CPACK_PRE_BUILD_SCRIPTS ${PROJECT_SOURCE_DIR}/helper/package-archive.cmake)
+set(CPACK_PRE_BUILD_SCRIPTS ${PROJECT_SOURCE_DIR}/helper/packaging/package-archive.cmake)
 set(CPACK_EXTERNAL_ENABLE_STAGING ON) # for the wheel and the image
 include(CPack)
 
 install(CODE "set(version ${PROJECT_VERSION}-${CPACK_DEBIAN_PACKAGE_RELEASE})
               set(maintainer \"${CPACK_PACKAGE_CONTACT}\")
               set(source \"${PROJECT_SOURCE_DIR}\")")
-install(SCRIPT helper/package-documents.cmake)
+install(SCRIPT helper/packaging/package-documents.cmake)

@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Collect the sources that the GPL requires next to a package: etcdlab's, and those of the Debian packages in its copyright file.
 #
-#   helper/release-sources.sh COPYRIGHT DIRECTORY
+#   helper/packaging/release-sources.sh COPYRIGHT DIRECTORY
 set -euo pipefail
 # Boost has only its licence in that file.
 mapfile -t packages < <(sed -nE 's/^==== ([a-z0-9][a-z0-9+.-]+)(, source: .*)?$/\1/p' "$1"; dpkg-query --search /usr/include/boost/version.hpp | cut -d : -f 1)
 sources=$(dpkg-query --show --showformat="\${source:Package}=\${source:Version}\n" "${packages[@]}" | sort -u)
 mkdir -p "$2"
-git -C "$(dirname "$0")/.." archive --format=tar.gz --prefix=etcdlab/ HEAD >"$2/etcdlab.tar.gz"
+git -C "$(dirname "$0")/../.." archive --format=tar.gz --prefix=etcdlab/ HEAD >"$2/etcdlab.tar.gz"
 
 # The index of source packages is kept apart from the machine's own.
 index=$(mktemp -d)

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Fetch the source of a Debian package into build/debian-source/PACKAGE-RELEASE, if it is not there.
 #
-#   helper/debian-source.sh PACKAGE RELEASE
+#   helper/packaging/debian-source.sh PACKAGE RELEASE
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 folder=$PWD/build/debian-source/$1-$2
 [[ ! -d $folder ]] || exit 0
 

@@ -2,13 +2,13 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Build everything that a release publishes in build/dist, with checksums. Run it on Debian 12, in a clone without changes.
 #
-#   helper/release.sh [TAG]    TAG must be the version, with or without a leading "v"
+#   helper/packaging/release.sh [TAG]    TAG must be the version, with or without a leading "v"
 #
 #   ETCDLAB_PRESET=NAME        build with this CMake preset [release]
 set -euo pipefail
-cd "$(dirname "$0")/.."
-[[ $* != --help ]] || exec sed -n '3,/^set /s/^# \{0,1\}//p' helper/release.sh
-refuse() { echo "helper/release.sh: $1" >&2; exit 2; }
+cd "$(dirname "$0")/../.."
+[[ $* != --help ]] || exec sed -n '3,/^set /s/^# \{0,1\}//p' helper/packaging/release.sh
+refuse() { echo "helper/packaging/release.sh: $1" >&2; exit 2; }
 version=$(sed -n 's/^version = "\(.*\)"$/\1/p' pyproject.toml)
 tag=${1:-$version}
 [[ ${tag#v} == "$version" ]] || refuse "expected the tag v$version, found \"$tag\""
@@ -44,7 +44,7 @@ mv "$work"/*.{deb,tar.gz,whl,oci.tar} "$dist"
 # The image contains all that the archive and the wheel do.
 documents=$work/_CPack_Packages/Linux/External/layer/opt/etcdlab/share/doc/etcdlab
 cp -r "$documents/manual" "$work/$name-manual"
-helper/release-sources.sh "$documents/copyright" "$work/$name-sources"
+helper/packaging/release-sources.sh "$documents/copyright" "$work/$name-sources"
 for archive in manual.tar.gz sources.tar; do
     tar --create --auto-compress --owner=0 --group=0 --file "$dist/$name-$archive" --directory "$work" "$name-${archive%%.*}"
 done
