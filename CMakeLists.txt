@@ -15,14 +15,15 @@ set(ETCDLAB_PURE_FOLDERS
     model/base model/distribution model/raft model/storage model/etcd/store model/etcd/wire model/etcd/cpu model/etcd/metrics model/transport/balancer
     model/proxy/target-policy model/leader-policy model/workload model/fault model/monitoring/exposition model/kubernetes/api
     model/kubernetes/profile helper/scenario helper/topology
-    analysis/process analysis/results analysis/closed-form analysis/check analysis/metric)
+    analysis/results analysis/check analysis/metric)
 set(ETCDLAB_SIMULATED_FOLDERS
     model/etcd model/etcd/peers model/etcd/server model/etcd/service model/etcd/member
     model/transport model/transport/grpc model/transport/message model/transport/tcp
     model/kubernetes model/kubernetes/api-server model/kubernetes/cluster model/kubernetes/connection model/kubernetes/release
     model/simulator model/client model/proxy model/monitoring helper helper/program analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
-    helper/schema analysis/yaml analysis/input analysis/output analysis/output/ladder analysis/real/import
+    helper/schema analysis/stored analysis/closed-form analysis/process analysis/yaml analysis/output analysis/output/ladder
+    analysis/input analysis/input/roster analysis/input/rtt analysis/real analysis/real/import
     analysis/report analysis/report/advice analysis/report/compare analysis/report/import analysis/report/review
     analysis/report/run analysis/report/sweep
     analysis/study/batch analysis/study/advise analysis/study/capacity analysis/study/change analysis/study/compare analysis/study/lab
@@ -123,6 +124,11 @@ add_library(etcdlab-simulated-first OBJECT ${ETCDLAB_SIMULATED_FIRST})
 target_link_libraries(etcdlab-simulated-first PUBLIC etcdlab-pure-first etcdlab-ns3)
 target_precompile_headers(etcdlab-simulated-first PRIVATE model/ns3-headers.h)
 
+add_library(etcdlab-studies-first OBJECT EXCLUDE_FROM_ALL ${ETCDLAB_STUDIES_FIRST})
+target_link_libraries(etcdlab-studies-first PUBLIC etcdlab-pure-first)
+target_precompile_headers(etcdlab-studies-first REUSE_FROM etcdlab-pure-first)
+etcdlab_join_by_folder(etcdlab-studies-first)
+
 set(ETCDLAB_JOINED_TREES model/etcd model/kubernetes model/transport)
 foreach(part pure simulated)
     string(TOUPPER ETCDLAB_${part} sources)
@@ -139,7 +145,8 @@ add_dependencies(etcdlab-pure etcdlab-commit)
 # fully optimised objects come first.
 set(ETCDLAB_PURE_PARTS etcdlab-pure-first etcdlab-pure)
 set(ETCDLAB_LIBRARY_PARTS ${ETCDLAB_PURE_PARTS} etcdlab-simulated-first etcdlab-simulated)
-set(ETCDLAB_ALL_PARTS ${ETCDLAB_LIBRARY_PARTS} etcdlab-studies etcdlab-analysis)
+set(ETCDLAB_STUDIES_PARTS etcdlab-studies-first etcdlab-studies)
+set(ETCDLAB_ALL_PARTS ${ETCDLAB_LIBRARY_PARTS} ${ETCDLAB_STUDIES_PARTS} etcdlab-analysis)
 
 # One run as a library, for programs of one's own. A project that fetches this one gets no more by default.
 list(TRANSFORM ETCDLAB_LIBRARY_PARTS REPLACE ".+" "$<TARGET_OBJECTS:\\0>" OUTPUT_VARIABLE objects)
@@ -187,7 +194,7 @@ target_compile_options(etcdlab-commands PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab-commands REUSE_FROM etcdlab-analysis)
 
 # The two large studies stay groups of their own, which test/sanitizers replaces.
-etcdlab_join_by_folder(etcdlab-studies analysis/output analysis/report analysis/study/advise analysis/study/sweep analysis/study)
+etcdlab_join_by_folder(etcdlab-studies analysis/input analysis/output analysis/report analysis/study/advise analysis/study/sweep analysis/study)
 block()
     if(ETCDLAB_UNITY_BYTES) # Asio, Beast and CLI11 take half of the time that an edit may cost
         math(EXPR ETCDLAB_UNITY_BYTES "${ETCDLAB_UNITY_BYTES} / 2")
@@ -197,8 +204,8 @@ block()
 endblock()
 
 # The command line for a program with policies of one's own. Its libraries are given as files, which the installed package can repeat.
-add_library(etcdlab-main STATIC analysis/app/cli/own-main.cc $<TARGET_OBJECTS:etcdlab-studies> $<TARGET_OBJECTS:etcdlab-analysis>
-            $<TARGET_OBJECTS:etcdlab-commands>)
+add_library(etcdlab-main STATIC analysis/app/cli/own-main.cc $<TARGET_OBJECTS:etcdlab-studies-first> $<TARGET_OBJECTS:etcdlab-studies>
+            $<TARGET_OBJECTS:etcdlab-analysis> $<TARGET_OBJECTS:etcdlab-commands>)
 target_include_directories(etcdlab-main PRIVATE $<TARGET_PROPERTY:etcdlab-studies,INCLUDE_DIRECTORIES>)
 set(ETCDLAB_MAIN_NEEDS)
 foreach(needed SQLite3::SQLite3 fmt::fmt ${YAML_LIBRARY} ${ETCDLAB_ALLOCATOR})
@@ -218,7 +225,7 @@ add_dependencies(etcdlab etcdlab-library etcdlab-main) # so that `cmake --instal
 
 # Quickstart's first program, and one as an ns-3 user would write it.
 add_executable(first-table analysis/app/cli/first-table.cc)
-target_link_libraries(first-table PRIVATE etcdlab-simulated-first etcdlab-pure-first)
+target_link_libraries(first-table PRIVATE etcdlab-simulated-first etcdlab-pure-first etcdlab-studies-first)
 target_precompile_headers(first-table REUSE_FROM etcdlab-simulated-first)
 add_executable(seed-topology scenarios/seed-topology.cc)
 target_link_libraries(seed-topology PRIVATE ${ETCDLAB_LIBRARY_PARTS})

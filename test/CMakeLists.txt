@@ -42,7 +42,7 @@ set(folders ${ETCDLAB_PURE_FOLDERS} ${ETCDLAB_STUDIES_FOLDERS})
 list(TRANSFORM folders REPLACE "^(model|helper)/" "")
 list(TRANSFORM folders APPEND /*.cc)
 file(GLOB sources CONFIGURE_DEPENDS ${folders})
-etcdlab_test_program(etcdlab-test-pure "${sources}" ${ETCDLAB_PURE_PARTS} etcdlab-studies)
+etcdlab_test_program(etcdlab-test-pure "${sources}" ${ETCDLAB_PURE_PARTS} ${ETCDLAB_STUDIES_PARTS})
 target_precompile_headers(etcdlab-test-pure PRIVATE ${ETCDLAB_STANDARD_HEADERS} <regex> <gtest/gtest.h>)
 
 set(folders ${ETCDLAB_SIMULATED_FOLDERS} ${ETCDLAB_ANALYSIS_FOLDERS})

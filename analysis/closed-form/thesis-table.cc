@@ -2,8 +2,8 @@
 #include "analysis/closed-form/thesis-table.h"
 
 #include "analysis/closed-form/scenario-form.h"
-#include "analysis/results/reference.h"
 #include "analysis/results/text.h"
+#include "analysis/stored/reference.h"
 #include "helper/ideal-member.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"

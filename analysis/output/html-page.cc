@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/output/html-page.h"
 
-#include "analysis/results/html.h"
+#include "analysis/output/html.h"
 #include "model/base/json-text.h"
 
 namespace etcdlab::output

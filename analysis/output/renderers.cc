@@ -2,9 +2,9 @@
 #include "analysis/output/renderers.h"
 
 #include "analysis/output/html-page.h"
+#include "analysis/output/html.h"
 #include "analysis/output/report-assets.h"
 #include "analysis/output/text.h"
-#include "analysis/results/html.h"
 
 #include <array>
 

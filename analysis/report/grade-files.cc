@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/grade-files.h"
 
+#include "analysis/output/html.h"
 #include "analysis/output/text.h"
-#include "analysis/results/html.h"
 #include "analysis/results/result-tables.h"
 #include "model/base/json-text.h"
 
@@ -54,7 +54,7 @@ ImportedCells(const study::ClassGrades& grades, const study::ClassRow& row)
         cells.emplace_back("student", row.student);
     }
     if (roster.platform ==
-        study::CoursePlatform::MOODLE) // mod/assign/feedback/offline/importgradeslib.php
+        CoursePlatform::MOODLE) // mod/assign/feedback/offline/importgradeslib.php
     {
         const auto modified = roster.Cell(student, "Last modified (grade)");
         cells.emplace_back("Grade", MoodleGrade(grades, row));
@@ -62,7 +62,7 @@ ImportedCells(const study::ClassGrades& grades, const study::ClassRow& row)
         cells.emplace_back("Feedback comments",
                            output::Join(FeedbackLines(grades, row), "<br>", EscapedHtml));
     }
-    if (roster.platform == study::CoursePlatform::CANVAS) // lib/gradebook_importer.rb
+    if (roster.platform == CoursePlatform::CANVAS) // lib/gradebook_importer.rb
     {
         cells.emplace_back("Section", roster.Cell(student, "Section"));
         cells.emplace_back(grades.lab.title, std::to_string(row.Points()));
@@ -76,7 +76,7 @@ AllGradeCells(const study::ClassGrades& grades, const study::ClassRow& row)
     auto cells = ImportedCells(grades, row);
     // Canvas takes a column for an assignment unless its heading contains "Final Grade" or the like.
     const auto* suffix =
-        grades.roster.platform == study::CoursePlatform::CANVAS ? " (not in Final Grade)" : "";
+        grades.roster.platform == CoursePlatform::CANVAS ? " (not in Final Grade)" : "";
     const auto add = [&](const std::string& heading, const std::string& text) {
         cells.emplace_back(heading + suffix, text);
     };
@@ -120,7 +120,7 @@ ClassCsv(const study::ClassGrades& grades)
     // Excel needs the byte order mark to read UTF-8, and Moodle skips it. Canvas can take it for a part
     // of the first heading, and then does not recognize "LastName" (lib/gradebook_importer.rb).
     const bool isMarked =
-        !grades.roster.columns.empty() && grades.roster.platform != study::CoursePlatform::CANVAS;
+        !grades.roster.columns.empty() && grades.roster.platform != CoursePlatform::CANVAS;
     std::string csv = isMarked ? "\ufeff" : "";
     for (const auto& row : grades.rows)
     {

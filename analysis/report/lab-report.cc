@@ -129,9 +129,9 @@ UploadAdvice(const study::ClassGrades& grades)
 {
     switch (grades.roster.platform)
     {
-    case study::CoursePlatform::MOODLE:
+    case CoursePlatform::MOODLE:
         return "In the assignment in Moodle, choose \"Upload grading worksheet\".\n";
-    case study::CoursePlatform::CANVAS:
+    case CoursePlatform::CANVAS:
         return fmt::format("In Canvas' gradebook, import it into an assignment of {} points.\n",
                            grades.lab.Points());
     default:

@@ -2,8 +2,8 @@
 #include "analysis/report/swarm-report.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/own-program.h"
 #include "analysis/results/text.h"
+#include "analysis/stored/own-program.h"
 
 #include <algorithm>
 #include <map>

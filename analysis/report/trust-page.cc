@@ -2,8 +2,8 @@
 #include "analysis/report/trust-page.h"
 
 #include "analysis/output/text.h"
+#include "analysis/real/emulatable.h"
 #include "analysis/results/statistics.h"
-#include "helper/scenario/emulatable.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/report/parts.h"
-#include "analysis/results/reference.h"
+#include "analysis/stored/reference.h"
 #include "analysis/study/trust/observe.h"
 
 #include <functional>

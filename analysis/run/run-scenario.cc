@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/run-scenario.h"
 
-#include "analysis/process/progress-line.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/run-length.h"
 #include "analysis/results/warnings.h"
@@ -10,6 +9,7 @@
 #include "analysis/run/run-recorder.h"
 #include "analysis/run/run-until.h"
 #include "helper/scenario/checks.h"
+#include "model/base/progress-line.h"
 #include "model/simulator/clock.h"
 
 #include <ns3/rng-stream.h>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/yaml/scenario-file.h"
 
+#include "analysis/yaml/short-scenario.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
-#include "helper/scenario/short-scenario.h"
 #include "model/base/json-text.h"
 
 #include <optional>

@@ -21,6 +21,6 @@ if(NOT "${changes}${added}" STREQUAL "")
     string(APPEND commit -changed-${hash})
 endif()
 file(CONFIGURE OUTPUT ${out} CONTENT [[
-#include "analysis/results/own-program.h"
+#include "analysis/stored/own-program.h"
 namespace etcdlab { const char* BuildCommit() { static const auto text = "@commit@" + ThisProgram().code; return text.c_str(); } }
 ]] @ONLY)

@@ -10,6 +10,9 @@
 namespace etcdlab
 {
 
+/// Between two machines at one site: a switch or two, and the kernels.
+inline constexpr Duration SAME_SITE_RTT{500'000};
+
 /// Two members and the round trip between them.
 struct RoundTrip
 {

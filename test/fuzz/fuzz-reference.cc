@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Whatever stands in a file of reference figures, reading it gives figures that can be judged, or a InputError.
-#include "analysis/results/reference.h"
+#include "analysis/stored/reference.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <cstdint>

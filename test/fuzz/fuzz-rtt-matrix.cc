@@ -11,7 +11,7 @@ LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     using namespace etcdlab;
     try
     {
-        const auto matrix = study::ReadRttMatrix({reinterpret_cast<const char*>(data), size}, "m.csv");
+        const auto matrix = ReadRttMatrix({reinterpret_cast<const char*>(data), size}, "m.csv");
         if (matrix.sites.size() <= 4)
         {
             ReadScenarioText(study::MakePlacements(matrix, {}).back().scenario, "placement");

@@ -4,7 +4,8 @@
 # ordinary build. The preset asan+ubsan sanitizes everything.
 set(core model/base model/raft model/storage model/etcd model/transport model/client model/proxy model/simulator)
 # analysis/process sets no memory limit when it is sanitized: the sanitizer reserves more address space than any limit allows.
-set(parsers helper/scenario analysis/yaml analysis/input model/monitoring analysis/real/import analysis/results analysis/study/sweep analysis/study/advise analysis/process)
+set(parsers helper/scenario analysis/yaml analysis/input model/monitoring analysis/real/import analysis/results analysis/stored
+    analysis/study/sweep analysis/study/advise analysis/process)
 etcdlab_take_out(sources other_objects ${core} ${parsers})
 
 add_library(etcdlab-sanitized OBJECT EXCLUDE_FROM_ALL ${sources})
@@ -13,7 +14,7 @@ target_link_libraries(etcdlab-sanitized PUBLIC etcdlab-flags Boost::headers nloh
 target_compile_options(etcdlab-sanitized PRIVATE -Og -g1)
 etcdlab_sanitize(etcdlab-sanitized PUBLIC address,undefined)
 target_precompile_headers(etcdlab-sanitized PRIVATE ${PROJECT_SOURCE_DIR}/model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
-etcdlab_join_by_folder(etcdlab-sanitized model/etcd)
+etcdlab_join_by_folder(etcdlab-sanitized model/etcd analysis/input)
 
 add_custom_target(sanitized-tests)
 # Sanitized simulations take seven times as long, so those of other trees and the longest ones are left to the part asan+ubsan.

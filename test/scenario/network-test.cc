@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // How scenarios describe shared lines, routers, interfaces, background flows, traces and graphs.
+#include "analysis/yaml/short-scenario.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/read-trace.h"
-#include "helper/scenario/short-scenario.h"
 #include "test/system/files.h"
 #include "test/thrown.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A class gets one page, and its grades go back to Moodle or Canvas. test/page/class_page.py uses a browser.
-#include "analysis/study/lab/roster.h"
+#include "analysis/input/roster/roster.h"
 #include "model/base/units.h"
 #include "test/system/program-fixture.h"
 
@@ -36,8 +36,7 @@ class LabPlatform : public ProgramFixture
     {
         const auto variants = nlohmann::json::parse(Start())["task"]["variants"];
         const auto own = std::find_if(variants.begin(), variants.end(), [&](const auto& variant) {
-            return variant["keys"].dump().find(study::StudentKeys(typed).back()) !=
-                   std::string::npos;
+            return variant["keys"].dump().find(StudentKeys(typed).back()) != std::string::npos;
         });
         ASSERT_NE(own, variants.end()) << typed;
         const auto links = nlohmann::json::parse(own->at("scenario").get<std::string>())["links"];

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Runs with faults: they judge themselves, and say what became of requests.
 #include "analysis/report/run/run-text.h"
-#include "analysis/results/run-figures.h"
+#include "analysis/stored/run-figures.h"
 #include "analysis/study/compare/comparison.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/swarm/random-world.h"

@@ -57,7 +57,7 @@ InputFile(const AdviseCommandOptions& options)
     return FileCalled(options.label, "plan");
 }
 
-std::optional<study::RttMatrix>
+std::optional<RttMatrix>
 ReadTableAndWarn(const AdviseCommandOptions& options)
 {
     auto matrix = study::TableToAdviseOn(options);
@@ -95,7 +95,7 @@ PrintEarlyAnswer(const study::Advice& advice, const AdviseCommandOptions& option
 void
 PrintAdvice(const study::Advice& advice,
             const AdviseCommandOptions& options,
-            const std::optional<study::RttMatrix>& matrix,
+            const std::optional<RttMatrix>& matrix,
             const std::optional<study::Choice>& early)
 {
     if (options.json)

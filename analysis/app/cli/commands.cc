@@ -2,7 +2,7 @@
 #include "analysis/app/cli/commands.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/own-program.h"
+#include "analysis/stored/own-program.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "analysis/app/cli/help.h"
+#include "analysis/app/cli/print-first.h"
 #include "analysis/output/renderers.h"
-#include "analysis/results/print-first.h"
 #include "analysis/study/batch/shorthand.h"
 #include "model/base/units.h"
 

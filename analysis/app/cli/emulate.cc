@@ -3,18 +3,18 @@
 #include "analysis/real/emulate/emulate.h"
 
 #include "analysis/app/cli/commands.h"
+#include "analysis/app/cli/print-first.h"
+#include "analysis/real/emulatable.h"
 #include "analysis/real/emulate/isolated-process.h"
 #include "analysis/real/emulate/machine-costs.h"
 #include "analysis/real/emulate/real-programs.h"
 #include "analysis/real/emulate/side-by-side.h"
 #include "analysis/report/emulation-report.h"
 #include "analysis/report/run/run-text.h"
-#include "analysis/results/print-first.h"
 #include "analysis/results/result-files.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
-#include "helper/scenario/emulatable.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <nlohmann/json.hpp>

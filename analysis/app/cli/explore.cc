@@ -50,8 +50,7 @@ PageStart
 StartOfTable(const ExploreOptions& options, const std::string& table)
 {
     study::AdviceInput input{.label = options.file, .content = table, .settings = options.settings};
-    const auto alternatives =
-        study::AlternativesOfTable(study::ReadRttMatrix(table, options.file), input);
+    const auto alternatives = study::AlternativesOfTable(ReadRttMatrix(table, options.file), input);
     return {study::BestByFormula(alternatives, "put").scenario, {table, options.settings}};
 }
 
@@ -80,7 +79,7 @@ StartOf(const ExploreOptions& options)
     }
     const auto file = FileToExplore(options.file);
     const auto content = ReadInputFile(file);
-    if (!study::IsRttTable(content, file.string()))
+    if (!IsRttTable(content, file.string()))
     {
         const auto read = [&](const std::vector<std::string>& settings) {
             return ReadScenarioText(content, file.string(), settings);

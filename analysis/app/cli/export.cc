@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab export: prints results in other tools' formats.
 #include "analysis/app/cli/commands.h"
+#include "analysis/app/cli/print-first.h"
+#include "analysis/output/openmetrics-clock.h"
 #include "analysis/real/emulate/real-proxies.h"
 #include "analysis/report/sweep/sweep-headline.h"
-#include "analysis/results/openmetrics-clock.h"
-#include "analysis/results/print-first.h"
 #include "analysis/results/result-tables.h"
-#include "analysis/results/saved-scenario.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
+#include "analysis/stored/saved-scenario.h"
 #include "analysis/study/sweep/store.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "helper/scenario/read-scenario.h"

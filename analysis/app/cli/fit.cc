@@ -3,13 +3,13 @@
 #include "analysis/study/trust/fit.h"
 
 #include "analysis/app/cli/commands.h"
+#include "analysis/app/cli/print-first.h"
+#include "analysis/input/plan-reader.h"
 #include "analysis/output/text.h"
-#include "analysis/results/print-first.h"
-#include "analysis/results/run-figures.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
-#include "helper/scenario/plan-reader.h"
+#include "analysis/stored/run-figures.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab import: explains a real cluster's elections, and makes a scenario of it.
 #include "analysis/app/cli/commands.h"
+#include "analysis/app/cli/print-first.h"
 #include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/real/import/imported-cluster.h"
 #include "analysis/real/import/member-pages.h"
 #include "analysis/real/import/read-evidence.h"
 #include "analysis/report/import/import-report.h"
-#include "analysis/results/print-first.h"
 #include "analysis/study/advise/advise.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/yaml/scenario-file.h"

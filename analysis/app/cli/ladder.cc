@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab ladder: shows one request of a run, message by message.
 #include "analysis/app/cli/commands.h"
+#include "analysis/app/cli/print-first.h"
 #include "analysis/output/ladder/netanim.h"
 #include "analysis/output/ladder/trace.h"
 #include "analysis/output/output-kinds.h"
-#include "analysis/results/print-first.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "helper/scenario/read-scenario.h"

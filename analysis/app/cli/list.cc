@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab list: lists everything that can be run, and the names for use in scenarios.
 #include "analysis/app/cli/commands.h"
+#include "analysis/input/plan-reader.h"
 #include "analysis/metric/metric.h"
 #include "analysis/output/text.h"
 #include "analysis/study/metrics/metric-table.h"
 #include "analysis/study/review/objectives.h"
-#include "helper/scenario/plan-reader.h"
 #include "helper/scenario/shipped.h"
 #include "helper/topology/topology.h"
 #include "model/base/cpu-profile.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab plot: draws a sweep's results for print.
 #include "analysis/app/cli/commands.h"
+#include "analysis/app/cli/print-first.h"
 #include "analysis/output/figure.h"
 #include "analysis/output/text.h"
 #include "analysis/report/sweep/sweep-headline.h"
 #include "analysis/report/sweep/sweep-verdict.h"
-#include "analysis/results/print-first.h"
 #include "analysis/study/sweep/plot-axes.h"
 #include "analysis/study/sweep/store.h"
 #include "analysis/study/sweep/stored-sweep.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab report: writes results as an HTML page.
 #include "analysis/app/cli/commands.h"
+#include "analysis/app/cli/print-first.h"
 #include "analysis/app/server/report-film.h"
 #include "analysis/output/charts.h"
 #include "analysis/output/output-kinds.h"
@@ -10,7 +11,6 @@
 #include "analysis/report/review/review-report.h"
 #include "analysis/report/run/run-report.h"
 #include "analysis/report/sweep/sweep-report.h"
-#include "analysis/results/print-first.h"
 #include "analysis/results/result-files.h"
 #include "analysis/results/run-length.h"
 #include "analysis/study/simulator/ns3-simulator.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab run: simulates a scenario and saves the results.
 #include "analysis/app/cli/commands.h"
+#include "analysis/app/cli/print-first.h"
 #include "analysis/report/review/objective-check.h"
 #include "analysis/report/run/run-text.h"
-#include "analysis/results/print-first.h"
 #include "analysis/results/result-files.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/targets.h"

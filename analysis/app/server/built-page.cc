@@ -2,8 +2,8 @@
 #include "analysis/app/server/built-page.h"
 
 #include "analysis/app/server/page-scenario.h"
+#include "analysis/yaml/short-scenario.h"
 #include "helper/scenario/shipped.h"
-#include "helper/scenario/short-scenario.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
 

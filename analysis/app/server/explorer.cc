@@ -16,10 +16,10 @@
 #include "analysis/output/text.h"
 #include "analysis/study/lab/lab-task.h"
 #include "analysis/study/lab/labs.h"
+#include "analysis/yaml/short-scenario.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
-#include "helper/scenario/short-scenario.h"
 #include "model/base/file.h"
 #include "model/base/json-text.h"
 

@@ -34,7 +34,7 @@ namespace etcdlab::app
  * | trials | `trials` | their `results` |
  * | import | no `scenario`, but `inputs`, each with `name` and `text`, and `seconds` | `Imported` (web/explore/navigation/evidence.ts) |
  * | lab | `lab`: its name | `Task` (web/explore/lessons/lab.ts), and `scenario` |
- * | student | `student`: a name or an ID | `keys`: see study::StudentKeys |
+ * | student | `student`: a name or an ID | `keys`: see StudentKeys |
  * | rules | `given`: a scenario, `may_change` | `forbidden`: see study::ForbiddenChanges |
  * | check | `lab`, `answers`, `student` if any | `lines`: what, points, of, says, asks |
  *

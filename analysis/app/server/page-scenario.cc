@@ -3,11 +3,11 @@
 
 #include "analysis/app/server/request.h"
 #include "analysis/output/html-page.h"
+#include "analysis/yaml/short-scenario.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/read-network-files.h"
 #include "helper/scenario/read-scenario.h"
-#include "helper/scenario/short-scenario.h"
 
 #include <algorithm>
 #include <filesystem>

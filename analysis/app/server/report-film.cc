@@ -3,8 +3,8 @@
 
 #include "analysis/app/server/cluster-answers.h"
 #include "analysis/app/server/history-json.h"
+#include "analysis/report/run/load-begin.h"
 #include "analysis/report/run/run-clock.h"
-#include "analysis/results/load-begin.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "model/base/json-text.h"
 #include "model/simulator/clock.h"

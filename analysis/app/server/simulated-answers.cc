@@ -4,14 +4,15 @@
 #include "analysis/app/server/history-json.h"
 #include "analysis/app/server/page-scenario.h"
 #include "analysis/app/server/request.h"
+#include "analysis/input/roster/roster.h"
 #include "analysis/output/ladder/film.h"
 #include "analysis/output/renderers.h"
 #include "analysis/output/text.h"
 #include "analysis/report/advice/advice-json.h"
 #include "analysis/report/advice/advice-report.h"
+#include "analysis/report/run/load-begin.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/report/run/timeline-picture.h"
-#include "analysis/results/load-begin.h"
 #include "analysis/results/result-files.h"
 #include "analysis/results/summary.h"
 #include "analysis/results/warnings.h"
@@ -19,11 +20,10 @@
 #include "analysis/study/advise/alternatives.h"
 #include "analysis/study/advise/choice-trials.h"
 #include "analysis/study/lab/labs.h"
-#include "analysis/study/lab/roster.h"
 #include "analysis/study/simulator/run-logged.h"
+#include "analysis/yaml/short-scenario.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
-#include "helper/scenario/short-scenario.h"
 #include "model/base/json-text.h"
 
 #include <algorithm>
@@ -120,7 +120,7 @@ AskedAdvice(const nlohmann::json& question)
                              .apiServers =
                                  FieldOf(question, "api_servers", std::vector<std::string>{}),
                              .settings = FieldOf(question, "settings", std::vector<std::string>{})};
-    if (!study::IsRttTable(input.content))
+    if (!IsRttTable(input.content))
     {
         throw InputError("table: expected RTTs between sites, found JSON");
     }
@@ -288,7 +288,7 @@ LabAnswer(const nlohmann::json& question, PageWatch& watch)
 OrderedJson
 StudentAnswer(const nlohmann::json& question, PageWatch&)
 {
-    return {{"keys", study::StudentKeys(FieldOf(question, "student", ""))}};
+    return {{"keys", StudentKeys(FieldOf(question, "student", ""))}};
 }
 
 OrderedJson
@@ -326,7 +326,7 @@ nlohmann::ordered_json
 AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
 {
     auto input = AskedAdvice(question);
-    const auto matrix = study::ReadRttMatrix(input.content, input.label);
+    const auto matrix = ReadRttMatrix(input.content, input.label);
     const auto clusters =
         study::FinalistsOf(study::AlternativesOfTable(matrix, input), input).clusters;
     auto choices = study::ChoicesByFormula(clusters, input.question);

@@ -67,9 +67,10 @@ set_target_properties(yaml PROPERTIES UNITY_BUILD OFF) # its private header has 
 
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
-string(JOIN "|" needed "(advice|advise|change|import|input|lab|ladder|metrics|review|yaml|app/server)/.*" report/run/.* "batch/(shorthand|task)"
+string(JOIN "|" needed "(advice|advise|change|closed-form|import|input|lab|ladder|metrics|review|stored|yaml|app/server)/.*"
+       report/run/.* emulatable "batch/(shorthand|task)"
        "compare/(clients|clients-report|figures|comparison|comparison-report|thesis-measurements)"
-       "output/(charts|document|html-page|renderers|wrapping)" report-assets "(metric|verdict|warning)-words"
+       "output/(charts|document|html|html-page|renderers|wrapping)" report-assets "(metric|verdict|warning)-words"
        variant-table run-logged watch-silences
        "sweep/(expression|formula|plan-value|usual-metrics)")
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
@@ -80,7 +81,6 @@ string(JOIN "|" unused page-server built-page starter             # they serve, 
        advise timers class-grades)                                # they start processes
 list(FILTER studies EXCLUDE REGEX "/(${unused})\\.cc$")
 
-list(FILTER ETCDLAB_PURE EXCLUDE REGEX "/(worker-pool|subprocess)\\.cc$") # a browser has no processes
 set(precompiled model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
 add_library(etcdlab-pure OBJECT ${ETCDLAB_PURE})
 target_include_directories(etcdlab-pure PUBLIC ${PROJECT_SOURCE_DIR} ${utf8proc})

@@ -2,9 +2,9 @@
 #include "analysis/output/ladder/ladder.h"
 
 #include "analysis/closed-form/explain.h"
+#include "analysis/output/html.h"
 #include "analysis/output/ladder/request-path.h"
 #include "analysis/output/text.h"
-#include "analysis/results/html.h"
 
 #include <algorithm>
 #include <cmath>

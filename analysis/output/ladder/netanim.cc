@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/output/ladder/netanim.h"
 
+#include "analysis/output/html.h"
 #include "analysis/output/ladder/topology-drawing.h"
-#include "analysis/results/html.h"
 #include "analysis/results/text.h"
 
 #include <map>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/output/ladder/topology-drawing.h"
 
+#include "analysis/output/html.h"
 #include "analysis/output/text.h"
-#include "analysis/results/html.h"
 #include "model/base/contains.h"
 
 #include <algorithm>

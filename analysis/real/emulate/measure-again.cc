@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/emulate/measure-again.h"
 
+#include "analysis/real/emulatable.h"
 #include "analysis/real/emulate/isolated-process.h"
 #include "analysis/real/emulate/real-programs.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/batch/run-cache.h"
-#include "helper/scenario/emulatable.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/real/emulate/machine-costs.h"
-#include "analysis/results/reference.h"
+#include "analysis/stored/reference.h"
 
 #include <string>
 #include <vector>

@@ -2,9 +2,9 @@
 // The processes that put a scenario's load on real members.
 #pragma once
 
-#include "analysis/process/progress-line.h"
 #include "analysis/real/emulate/real-cluster.h"
 #include "analysis/real/emulate/real-requests.h"
+#include "model/base/progress-line.h"
 
 #include <cstdio>
 #include <filesystem>

@@ -5,7 +5,7 @@
 #include "analysis/report/advice/shell-commands.h"
 #include "analysis/report/advice/verdicts.h"
 #include "analysis/study/advise/kubernetes-outage.h"
-#include "helper/scenario/short-scenario.h"
+#include "analysis/yaml/short-scenario.h"
 #include "model/base/json-text.h"
 
 namespace etcdlab::report
@@ -153,7 +153,7 @@ AdviceJson(const std::vector<study::Choice>& choices, const study::AdviceQuestio
 }
 
 nlohmann::ordered_json
-RttMatrixJson(const study::RttMatrix& matrix)
+RttMatrixJson(const RttMatrix& matrix)
 {
     auto rows = nlohmann::ordered_json::array();
     for (const auto& times : matrix.rtt)
@@ -161,8 +161,8 @@ RttMatrixJson(const study::RttMatrix& matrix)
         auto& row = rows.emplace_back();
         for (const auto rtt : times)
         {
-            row.push_back(rtt == study::UNKNOWN_RTT ? nlohmann::ordered_json()
-                                                    : nlohmann::ordered_json(Milliseconds(rtt)));
+            row.push_back(rtt == UNKNOWN_RTT ? nlohmann::ordered_json()
+                                             : nlohmann::ordered_json(Milliseconds(rtt)));
         }
     }
     return {{"sites", matrix.sites}, {"rtt_ms", std::move(rows)}, {"warnings", matrix.doubts}};
@@ -172,7 +172,7 @@ nlohmann::ordered_json
 WholeAdviceJson(std::vector<study::Choice> choices,
                 const std::vector<study::Alternative>& clusters,
                 const study::AdviceInput& input,
-                const std::optional<study::RttMatrix>& matrix)
+                const std::optional<RttMatrix>& matrix)
 {
     study::Rank(choices);
     auto json = AdviceJson(choices, input.question);

@@ -2,9 +2,9 @@
 // An advice as data. README.md lists the keys.
 #pragma once
 
+#include "analysis/input/rtt/rtt-matrix.h"
 #include "analysis/study/advise/advice.h"
 #include "analysis/study/advise/alternatives.h"
-#include "analysis/study/advise/rtt-matrix.h"
 
 #include <nlohmann/json.hpp>
 
@@ -16,7 +16,7 @@ nlohmann::ordered_json AdviceJson(const std::vector<study::Choice>& choices,
                                   const study::AdviceQuestion& question);
 
 /// {"sites", "rtt_ms", "warnings"}
-nlohmann::ordered_json RttMatrixJson(const study::RttMatrix& matrix);
+nlohmann::ordered_json RttMatrixJson(const RttMatrix& matrix);
 
 /// What the page and `etcdlab advise --json` have in common.
 /// @param choices those of `clusters`, in any order
@@ -24,6 +24,6 @@ nlohmann::ordered_json RttMatrixJson(const study::RttMatrix& matrix);
 nlohmann::ordered_json WholeAdviceJson(std::vector<study::Choice> choices,
                                        const std::vector<study::Alternative>& clusters,
                                        const study::AdviceInput& input,
-                                       const std::optional<study::RttMatrix>& matrix);
+                                       const std::optional<RttMatrix>& matrix);
 
 } // namespace etcdlab::report

@@ -189,7 +189,7 @@ AdviceDocument(const study::Advice& advice,
 Document
 PlacementsReport(const std::vector<study::Choice>& choices,
                  const study::AdviceQuestion& question,
-                 const study::RttMatrix& matrix)
+                 const RttMatrix& matrix)
 {
     constexpr std::size_t MOST_CHARTED = 4;
     const auto& best = choices.front();
@@ -217,9 +217,8 @@ PlacementsReport(const std::vector<study::Choice>& choices,
         std::ranges::transform(matrix.rtt[i],
                                std::back_inserter(rtts.emplace_back(1, matrix.sites[i])),
                                [](Duration rtt) {
-                                   return rtt == study::UNKNOWN_RTT
-                                              ? "-"
-                                              : TrimmedNumber(Milliseconds(rtt), 2);
+                                   return rtt == UNKNOWN_RTT ? "-"
+                                                             : TrimmedNumber(Milliseconds(rtt), 2);
                                });
     }
     return {.headline = {AdviceAnswer(best, question), KubernetesRemark(best, question.unit)},

@@ -35,7 +35,7 @@ Document AdviceDocument(const study::Advice& advice,
 /// The same as a report for others, with a chart of the ranking and the RTTs that it rests on.
 Document PlacementsReport(const std::vector<study::Choice>& choices,
                           const study::AdviceQuestion& question,
-                          const study::RttMatrix& matrix);
+                          const RttMatrix& matrix);
 
 /// The first sentence for those who have read the answer by formula: it says whether that holds.
 /// @param answer the sentence by the simulation, which found `best`

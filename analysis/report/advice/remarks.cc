@@ -61,7 +61,7 @@ SiteAsCell(const std::string& name)
 }
 
 std::string
-TableWithWitness(const study::RttMatrix& matrix, Duration away)
+TableWithWitness(const RttMatrix& matrix, Duration away)
 {
     std::string witness = "witness";
     while (matrix.SiteCalled(witness) < matrix.sites.size())
@@ -77,8 +77,7 @@ TableWithWitness(const study::RttMatrix& matrix, Duration away)
         lines += SiteAsCell(matrix.sites[i]);
         for (std::size_t j = 0; j < 2; ++j)
         {
-            lines +=
-                i == j && matrix.rtt[i][j] == study::SAME_SITE_RTT ? "," : cell(matrix.rtt[i][j]);
+            lines += i == j && matrix.rtt[i][j] == SAME_SITE_RTT ? "," : cell(matrix.rtt[i][j]);
         }
         lines += cell(away) + "\n";
     }
@@ -321,7 +320,7 @@ LatencyAfter(const study::LossFigures& loss)
 }
 
 nlohmann::ordered_json
-ThirdSiteJson(const study::RttMatrix& matrix, std::size_t members)
+ThirdSiteJson(const RttMatrix& matrix, std::size_t members)
 {
     Precondition(matrix.sites.size() == 2, "there are two sites");
     const auto within = study::GuideHeartbeat(matrix.rtt[0][1]);

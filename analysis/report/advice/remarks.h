@@ -2,8 +2,8 @@
 // The sentences of an advice: the answer, how it depends on the leader, and what would improve it.
 #pragma once
 
+#include "analysis/input/rtt/rtt-matrix.h"
 #include "analysis/study/advise/advice.h"
-#include "analysis/study/advise/rtt-matrix.h"
 
 #include <nlohmann/json.hpp>
 
@@ -25,7 +25,7 @@ std::string LatencyAfter(const study::LossFigures& loss);
 
 /// {"table", "api_servers", "within_ms", "assumed_ms", "says"}: the question with a witness.
 /// @param matrix of two sites
-nlohmann::ordered_json ThirdSiteJson(const study::RttMatrix& matrix, std::size_t members);
+nlohmann::ordered_json ThirdSiteJson(const RttMatrix& matrix, std::size_t members);
 
 /// The sentence to quote: what to build, what a request costs there, and what it survives.
 std::string AdviceAnswer(const study::Choice& best, const study::AdviceQuestion& question);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/compare/thesis-measurements.h"
 
-#include "analysis/results/reference.h"
+#include "analysis/stored/reference.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 

@@ -7,8 +7,8 @@
 #include "analysis/report/run/run-text.h"
 #include "analysis/report/run/timeline-picture.h"
 #include "analysis/report/warning-words.h"
-#include "analysis/results/own-program.h"
-#include "helper/scenario/short-scenario.h"
+#include "analysis/stored/own-program.h"
+#include "analysis/yaml/short-scenario.h"
 #include "model/base/contains.h"
 
 #include <algorithm>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run/reported-run.h"
 
+#include "analysis/report/run/load-begin.h"
 #include "analysis/report/run/run-clock.h"
 #include "analysis/results/json-node.h"
-#include "analysis/results/load-begin.h"
-#include "analysis/results/replications.h"
 #include "analysis/results/result-files.h"
 #include "analysis/results/result-tables.h"
-#include "analysis/results/saved-scenario.h"
+#include "analysis/stored/replications.h"
+#include "analysis/stored/saved-scenario.h"
 #include "analysis/study/sweep/run-row.h"
 #include "helper/scenario/older-defaults.h"
 #include "helper/scenario/read-scenario.h"

@@ -2,7 +2,7 @@
 // The clock of a run's text and report. Its 0 is the start of the measured load, as in a fault's `at`.
 #pragma once
 
-#include "analysis/results/load-begin.h"
+#include "analysis/report/run/load-begin.h"
 #include "analysis/results/summary.h"
 #include "helper/scenario/scenario.h"
 

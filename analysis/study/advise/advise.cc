@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/advise.h"
 
+#include "analysis/input/plan-reader.h"
 #include "analysis/output/text.h"
-#include "analysis/process/progress-line.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/advise/choice-trials.h"
 #include "analysis/study/sweep/points.h"
-#include "helper/scenario/plan-reader.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/round-trips.h"
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
+#include "model/base/progress-line.h"
 #include "model/workload/request-record.h"
 
 #include <algorithm>

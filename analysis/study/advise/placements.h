@@ -2,7 +2,7 @@
 // Makes the clusters that can be built at some sites.
 #pragma once
 
-#include "analysis/study/advise/rtt-matrix.h"
+#include "analysis/input/rtt/rtt-matrix.h"
 #include "model/raft/quorum-rule.h"
 
 #include <cstddef>

@@ -2,9 +2,9 @@
 #include "analysis/study/advise/starter.h"
 
 #include "analysis/input/line-scan.h"
+#include "analysis/input/rtt/rtt-matrix.h"
 #include "analysis/output/text.h"
 #include "analysis/study/advise/placements.h"
-#include "analysis/study/advise/rtt-matrix.h"
 #include "analysis/yaml/scenario-file.h"
 #include "helper/scenario/document-format.h"
 #include "helper/scenario/read-scenario.h"

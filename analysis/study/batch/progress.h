@@ -2,7 +2,7 @@
 // Shows the progress of many runs.
 #pragma once
 
-#include "analysis/process/progress-line.h"
+#include "model/base/progress-line.h"
 
 #include <chrono>
 #include <cstdint>

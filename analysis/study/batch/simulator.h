@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/check/judgement.h"
-#include "analysis/results/simulation.h"
+#include "analysis/study/batch/simulation.h"
 
 #include <cstdint>
 #include <functional>

@@ -2,6 +2,7 @@
 // Adds a node: its name, its site, its links, and its side in partitions.
 #include "analysis/study/change/links.h"
 #include "analysis/study/change/rules.h"
+#include "helper/scenario/round-trips.h"
 #include "model/base/contains.h"
 
 #include <algorithm>

@@ -9,9 +9,6 @@
 namespace etcdlab::study
 {
 
-/// Between two machines at one site: a switch or two, and the kernels.
-inline constexpr Duration SAME_SITE_RTT{500'000};
-
 /// Make the round trip between two nodes `rtt`, with all delay factors applied. The link keeps its
 /// other settings, and the proportion of its two delays. If the round trip is so already, nothing
 /// is written. @param topology says where the nodes stand

@@ -2,7 +2,7 @@
 #include "analysis/study/compare/clients.h"
 
 #include "analysis/closed-form/scenario-form.h"
-#include "analysis/results/own-program.h"
+#include "analysis/stored/own-program.h"
 #include "analysis/study/batch/batch.h"
 #include "model/base/errors.h"
 #include "model/base/json-text.h"

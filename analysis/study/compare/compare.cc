@@ -2,11 +2,11 @@
 #include "analysis/study/compare/compare.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/own-program.h"
-#include "analysis/results/replications.h"
 #include "analysis/results/result-files.h"
 #include "analysis/results/save-run.h"
-#include "analysis/results/saved-scenario.h"
+#include "analysis/stored/own-program.h"
+#include "analysis/stored/replications.h"
+#include "analysis/stored/saved-scenario.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
 

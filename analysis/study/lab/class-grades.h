@@ -2,9 +2,9 @@
 // Grades a class, as a table with notes on copied work.
 #pragma once
 
+#include "analysis/input/roster/roster.h"
 #include "analysis/study/lab/lab-directories.h"
 #include "analysis/study/lab/lab.h"
-#include "analysis/study/lab/roster.h"
 
 namespace etcdlab::study
 {

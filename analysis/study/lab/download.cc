@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/download.h"
 
-#include "analysis/results/name-key.h"
+#include "analysis/input/name-key.h"
 #include "model/base/errors.h"
 #include "model/base/regular-expression.h"
 

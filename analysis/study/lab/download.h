@@ -2,7 +2,7 @@
 // Finds the submissions in a class' directory, which may be a download from Moodle or Canvas.
 #pragma once
 
-#include "analysis/study/lab/roster.h"
+#include "analysis/input/roster/roster.h"
 #include "analysis/study/lab/submission.h"
 
 namespace etcdlab::study

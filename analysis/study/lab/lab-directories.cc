@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/lab-directories.h"
 
+#include "analysis/input/roster/roster.h"
 #include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/study/lab/lab-mistakes.h"
 #include "analysis/study/lab/labs.h"
-#include "analysis/study/lab/roster.h"
 #include "analysis/study/lab/submission.h"
 #include "analysis/study/lab/typed-answers.h"
+#include "analysis/yaml/short-scenario.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/older-defaults.h"
-#include "helper/scenario/short-scenario.h"
 #include "model/base/errors.h"
 #include "model/base/json-text.h"
 #include "model/base/versions.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/input/plan-reader.h"
 #include "analysis/study/lab/lab.h"
 #include "analysis/study/sweep/plan-value.h"
-#include "helper/scenario/plan-reader.h"
 #include "model/base/contains.h"
 #include "model/base/from-chars.h"
 #include "model/base/json-text.h"

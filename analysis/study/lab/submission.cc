@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/submission.h"
 
+#include "analysis/input/name-key.h"
+#include "analysis/input/plan-reader.h"
 #include "analysis/output/checksum.h"
 #include "analysis/output/text.h"
-#include "analysis/results/name-key.h"
 #include "analysis/study/lab/lab-directories.h"
-#include "helper/scenario/plan-reader.h"
 #include "model/base/json-text.h"
 #include "model/base/regular-expression.h"
 #include "model/base/versions.h"

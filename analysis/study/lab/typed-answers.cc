@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/typed-answers.h"
 
+#include "analysis/input/name-key.h"
 #include "analysis/output/text.h"
-#include "analysis/results/name-key.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/from-chars.h"

@@ -2,7 +2,7 @@
 // Simulates a failure that is not repaired, for as long as the cluster needs to settle.
 #pragma once
 
-#include "analysis/results/simulation.h"
+#include "analysis/study/batch/simulation.h"
 #include "analysis/study/metrics/readings.h"
 
 #include <nlohmann/json.hpp>

@@ -2,8 +2,8 @@
 // Reads the axes of a sweep's plan as tables.
 #pragma once
 
+#include "analysis/input/plan-reader.h"
 #include "analysis/study/sweep/plan-value.h"
-#include "helper/scenario/plan-reader.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -43,7 +43,7 @@ struct AxisTable
     struct Row
     {
         std::vector<std::optional<PlanValue>> values; //!< by parameter
-        PathSettings further; //!< for a variant's name: the settings that it stands for
+        PathSettings further;   //!< for a variant's name: the settings that it stands for
         bool isVariant = false; //!< Whether its only value is such a name.
     };
 

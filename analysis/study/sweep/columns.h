@@ -2,8 +2,8 @@
 // The columns of a sweep's table of runs.
 #pragma once
 
+#include "analysis/input/plan-reader.h"
 #include "analysis/study/sweep/plan.h"
-#include "helper/scenario/plan-reader.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/formula.h"
 
-#include "helper/scenario/setting-step.h"
+#include "analysis/input/setting-step.h"
 
 namespace etcdlab::study
 {

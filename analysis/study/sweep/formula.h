@@ -2,8 +2,8 @@
 // Calculates the values at a sweep's point from each other.
 #pragma once
 
+#include "analysis/input/plan-reader.h"
 #include "analysis/study/sweep/expression.h"
-#include "helper/scenario/plan-reader.h"
 
 #include <functional>
 #include <map>

@@ -3,7 +3,7 @@
 
 #include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
-#include "analysis/results/own-program.h"
+#include "analysis/stored/own-program.h"
 #include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/same-model.h"
 #include "analysis/study/sweep/store.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/plan-value.h"
 
+#include "analysis/input/setting-step.h"
 #include "analysis/study/sweep/axes.h"
-#include "helper/scenario/setting-step.h"
 #include "model/base/json-text.h"
 #include "model/base/units.h"
 
@@ -97,7 +97,8 @@ ValueOfText(std::string_view text)
         return {Kind::DATA_RATE, static_cast<double>(rate->bitsPerSecond), copy};
     }
     // "10G" may be a label, such as that of a link.
-    if (const auto size = Try(ParseByteSize, text); size && (text.ends_with('B') || text.ends_with('i')))
+    if (const auto size = Try(ParseByteSize, text);
+        size && (text.ends_with('B') || text.ends_with('i')))
     {
         return {Kind::BYTE_SIZE, static_cast<double>(size->bytes), copy};
     }

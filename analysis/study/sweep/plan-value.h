@@ -2,7 +2,7 @@
 // Values of a sweep's parameters: numbers, quantities with units, texts.
 #pragma once
 
-#include "helper/scenario/plan-reader.h"
+#include "analysis/input/plan-reader.h"
 
 #include <nlohmann/json.hpp>
 

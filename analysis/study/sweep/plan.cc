@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/plan.h"
 
+#include "analysis/input/plan-reader.h"
 #include "analysis/output/text.h"
 #include "analysis/study/metrics/metric-table.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/points.h"
-#include "helper/scenario/plan-reader.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
 #include "model/base/units.h"

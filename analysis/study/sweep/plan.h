@@ -2,7 +2,7 @@
 // Plans of sweeps: which runs to make, and which results to keep.
 #pragma once
 
-#include "analysis/results/run-figures.h"
+#include "analysis/stored/run-figures.h"
 #include "analysis/study/sweep/plan-value.h"
 
 #include <cstdint>

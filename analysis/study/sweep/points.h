@@ -2,8 +2,8 @@
 // Computes the points of a sweep from its axes, derived values and constraints.
 #pragma once
 
+#include "analysis/input/plan-reader.h"
 #include "analysis/study/sweep/plan.h"
-#include "helper/scenario/plan-reader.h"
 
 namespace etcdlab::study
 {

@@ -2,7 +2,7 @@
 #include "analysis/study/sweep/same-model.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/own-program.h"
+#include "analysis/stored/own-program.h"
 #include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/missing-runs.h"
 #include "analysis/study/sweep/sweep-tables.h"

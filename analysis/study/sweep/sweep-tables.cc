@@ -4,7 +4,7 @@
 #include "analysis/output/checksum.h"
 #include "analysis/output/text.h"
 #include "analysis/results/build-commit.h"
-#include "analysis/results/own-program.h"
+#include "analysis/stored/own-program.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/run-row.h"
 #include "helper/scenario/read-scenario.h"

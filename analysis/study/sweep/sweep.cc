@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/sweep.h"
 
+#include "analysis/input/plan-reader.h"
 #include "analysis/output/checksum.h"
 #include "analysis/output/text.h"
 #include "analysis/results/outages.h"
@@ -10,7 +11,6 @@
 #include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/possible-figures.h"
 #include "helper/scenario/checks.h"
-#include "helper/scenario/plan-reader.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/contains.h"

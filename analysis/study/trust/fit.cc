@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/trust/fit.h"
 
-#include "analysis/results/run-figures.h"
+#include "analysis/input/plan-reader.h"
+#include "analysis/input/setting-step.h"
 #include "analysis/results/text.h"
-#include "helper/scenario/plan-reader.h"
-#include "helper/scenario/setting-step.h"
+#include "analysis/stored/run-figures.h"
 #include "model/base/units.h"
 
 #include <boost/math/tools/toms748_solve.hpp>

@@ -2,7 +2,7 @@
 // Simulates the observations that reference figures are compared with.
 #pragma once
 
-#include "analysis/results/reference.h"
+#include "analysis/stored/reference.h"
 #include "analysis/study/batch/run-cache.h"
 #include "analysis/study/batch/simulator.h"
 

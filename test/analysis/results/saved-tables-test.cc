@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A table reads as the clean one, however it was saved. What is doubtful or too large is told.
+#include "analysis/input/rtt/rtt-samples.h"
 #include "analysis/results/result-tables.h"
 #include "analysis/results/summary.h"
-#include "analysis/study/advise/rtt-samples.h"
 #include "helper/scenario/document.h"
 #include "model/base/errors.h"
 #include "model/base/file.h"
@@ -122,17 +122,16 @@ TEST(SavedTables, RoundTripsReadAsTheCleanOnes)
         const auto clean = "site,Zürich,\"Rome, IT\",東京\nZürich,0," +
                            std::to_string(random() % 99) +
                            ".5,200\n\"Rome, IT\",7.25,0,210.1\n東京,200,210.1,0\n";
-        const auto read = study::ReadRttSamples(SavedAnyhow(clean, random, false), "t.csv");
+        const auto read = ReadRttSamples(SavedAnyhow(clean, random, false), "t.csv");
         ASSERT_EQ(read.sites, (std::vector<std::string>{"Zürich", "Rome, IT", "東京"}));
-        ASSERT_EQ(read.times, study::ReadRttSamples(clean, "t.csv").times);
+        ASSERT_EQ(read.times, ReadRttSamples(clean, "t.csv").times);
     }
 }
 
 TEST(SavedTables, MarkupMakesNoFurtherSite)
 {
     const auto with = [](const std::string& name) {
-        return study::ReadRttSamples(";fra;ams;par\n" + name + ";0;7;9\nams;7;0;8\npar;9;8;0\n",
-                                     "t.csv");
+        return ReadRttSamples(";fra;ams;par\n" + name + ";0;7;9\nams;7;0;8\npar;9;8;0\n", "t.csv");
     };
     for (const auto* name :
          {"\x1b[1;32mfra\x1b[m\x1b[K", "\"<b>fra</b>&nbsp;\"", "<a href='x'><i>fra</i></a><br>"})
@@ -189,7 +188,7 @@ TEST(SavedTables, HaveAtMostAThousandSites)
         pairs += "hub,site" + std::to_string(i) + ",5\n";
     }
     EXPECT_TRUE(WhatIsThrown<InputError>([&] {
-                    study::ReadRttSamples(pairs, "t");
+                    ReadRttSamples(pairs, "t");
                 }).starts_with("t:1000: column 2: expected at most 1000 sites"));
 }
 

@@ -3,8 +3,8 @@
 #include "analysis/app/server/explorer.h"
 #include "analysis/app/server/page-scenario.h"
 #include "analysis/run/run-scenario.h"
+#include "analysis/yaml/short-scenario.h"
 #include "helper/scenario/read-scenario.h"
-#include "helper/scenario/short-scenario.h"
 #include "model/base/file.h"
 
 #include <gtest/gtest.h>

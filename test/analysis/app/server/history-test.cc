@@ -5,7 +5,7 @@
 #include "analysis/app/server/json-writer.h"
 #include "analysis/app/server/page-scenario.h"
 #include "analysis/app/server/simulated-answers.h"
-#include "helper/scenario/short-scenario.h"
+#include "analysis/yaml/short-scenario.h"
 
 #include <gtest/gtest.h>
 

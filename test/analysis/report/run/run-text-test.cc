@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/run/load-begin.h"
 #include "analysis/report/run/run-text.h"
-#include "analysis/results/load-begin.h"
 #include "helper/scenario/read-scenario.h"
 #include "test/analysis/printed.h"
 #include "test/analysis/report/run/made-run.h"

@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/input/rtt/rtt-text.h"
+
+#include "analysis/input/name-key.h"
+#include "analysis/input/rtt/rtt-cells.h"
+#include "analysis/output/text.h"
+#include "helper/scenario/document.h"
+#include "model/base/unit-words.h"
+
+#include <algorithm>
+#include <set>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+using namespace std::chrono_literals;
+
+/// What a text says about the direction of times.
+struct DirectionWords
+{
+    bool roundTrip = false;
+    bool oneWay = false;
+    bool delay = false; //!< It could be either.
+};
+
+DirectionWords
+DirectionWordsIn(const std::string& text)
+{
+    auto words = NameKey(text);
+    std::erase_if(words, [](char c) { return c == ' ' || c == '_' || c == '-'; });
+    const auto has = [&words](const char* word) { return words.find(word) != words.npos; };
+    return {has("round") || has("rtt"),
+            has("oneway") || has("1way") || words.starts_with("owd"),
+            has("delay")};
+}
+
+/// Remove the lines up to a number from the front of `lines`, and return them.
+std::span<const TableRow>
+TakeLinesUpTo(std::span<const TableRow>& lines, std::size_t line)
+{
+    const std::span taken(lines.begin(),
+                          std::ranges::upper_bound(lines, line, {}, &TableRow::line));
+    lines = lines.subspan(taken.size());
+    return taken;
+}
+
+std::vector<std::string>
+WordsOfRttText(const std::string& text)
+{
+    auto key = NameKey(text);
+    std::ranges::replace_if(
+        key, [](char c) { return c == '|' || c == '>' || c == '='; }, ' ');
+    return HeadingWords(key);
+}
+
+/// Whether a line has a site, a few numbers, and at most one other word, which may be a new site.
+bool
+HasSiteAndTime(const TableRow& row, const std::set<std::string>& siteWords)
+{
+    // More are no typing mistake: Azure's page repeats its tables as CSV, with 50 times in a line.
+    constexpr std::size_t MAX_NUMBERS = 30;
+    bool hasSite = false;
+    std::size_t numbers = 0;
+    std::size_t others = 0;
+    for (const auto& word : WordsOfRttText(output::Join(row.cells, " ")))
+    {
+        if (siteWords.contains(word))
+        {
+            hasSite = hasSite || !IsTime(word);
+        }
+        else if (IsYear(word))
+        {
+            return false;
+        }
+        else if (IsTime(word))
+        {
+            ++numbers;
+        }
+        else if (!IsRttUnit(word))
+        {
+            ++others;
+        }
+    }
+    return hasSite && numbers > 0 && numbers <= MAX_NUMBERS && others <= 1;
+}
+
+} // namespace
+
+RttText::RttText(const RttLayout& layout, std::string label)
+    : m_label(std::move(label)),
+      m_notes(layout.text)
+{
+    std::size_t lastLine = 0;
+    for (const auto& part : layout.parts)
+    {
+        for (const auto& row : part.rows)
+        {
+            lastLine = std::max(lastLine, row.line);
+        }
+    }
+    m_unread = TakeLinesUpTo(m_notes, lastLine);
+    m_noteUnit = UnitInLines(m_notes, 0);
+    m_unit = m_noteUnit;
+}
+
+bool
+RttText::ReadAbove(const RttPart& part, const TableRow& row, std::size_t column)
+{
+    const auto titles = TakeLinesUpTo(m_unread, row.line);
+    if (titles.empty() && &row != &part.rows.front())
+    {
+        return false;
+    }
+    CheckQuantity(titles, part.header, column);
+    ReadUnit(titles, part.header, column);
+    for (const auto& title : titles)
+    {
+        std::ranges::for_each(title.cells, [this](const auto& cell) { ReadWords(cell); });
+    }
+    ReadWords(part.header.At(column));
+    for (const auto& note : m_notes)
+    {
+        const auto words = DirectionWordsIn(output::Join(note.cells, " "));
+        if (words.oneWay && !words.roundTrip && !m_isOneWay)
+        {
+            Fail(note.line,
+                 "it is not clear whether the table has one-way delays: if it does, move this note "
+                 "above it; otherwise remove the note");
+        }
+    }
+    m_isFirstRow = false;
+    return !std::ranges::all_of(titles, &TableRow::IsComment);
+}
+
+Duration
+RttText::Unit() const
+{
+    return m_unit ? m_unit->unit : 1ms;
+}
+
+bool
+RttText::IsOneWay() const
+{
+    return m_isOneWay;
+}
+
+const std::vector<std::string>&
+RttText::Doubts() const
+{
+    return m_doubts;
+}
+
+void
+RttText::Fail(std::size_t line, const std::string& message) const
+{
+    throw InputError(fmt::format("{}:{}", m_label, line), message);
+}
+
+void
+RttText::CheckAgreement(const NamedUnit& first, const NamedUnit& second) const
+{
+    if (first.unit != second.unit)
+    {
+        Fail(second.line,
+             fmt::format("expected one unit for the times, found {} here and {} in line {}",
+                         Format(second.unit).substr(1),
+                         Format(first.unit).substr(1),
+                         first.line));
+    }
+}
+
+std::optional<RttText::NamedUnit>
+RttText::UnitInLines(std::span<const TableRow> lines, std::size_t column) const
+{
+    std::optional<NamedUnit> found;
+    for (const auto& line : lines)
+    {
+        // In a row of units, the other columns of a list have their own.
+        const bool isByColumn = HasOnlyUnits(line) && IsRttUnit(line.At(column));
+        for (const auto& cell : isByColumn ? std::vector{line.At(column)} : line.cells)
+        {
+            if (const auto unit = UnitIn(cell))
+            {
+                const NamedUnit named{*unit, line.line};
+                CheckAgreement(found.value_or(named), named);
+                found = named;
+            }
+        }
+    }
+    return found;
+}
+
+void
+RttText::CheckQuantity(std::span<const TableRow> titles,
+                       const TableRow& header,
+                       std::size_t column) const
+{
+    if (NamesOtherQuantity(header.At(column)))
+    {
+        throw RttCellError(
+            m_label, header, column, "expected RTTs, found " + Quoted(header.At(column)));
+    }
+    // Text further above may be about anything.
+    const auto nearest = std::find_if_not(titles.rbegin(), titles.rend(), HasOnlyUnits);
+    if (nearest != titles.rend() && IsOtherQuantity(nearest->cells[0]))
+    {
+        Fail(nearest->line,
+             "expected only RTTs, found a table of " + Quoted(nearest->cells[0]) + ": remove it");
+    }
+}
+
+void
+RttText::ReadUnit(std::span<const TableRow> titles, const TableRow& header, std::size_t column)
+{
+    if (const auto unit = UnitIn(header.At(column)))
+    {
+        m_unit = {*unit, header.line};
+    }
+    else if (const auto titled = UnitInLines(titles, column))
+    {
+        if (!m_isFirstRow && !m_unit && titled->unit != Unit())
+        {
+            Fail(titled->line,
+                 "it is not clear whether this unit applies to the rows above it or below it: name "
+                 "the unit above each table");
+        }
+        m_unit = titled;
+    }
+    if (m_unit && m_noteUnit)
+    {
+        CheckAgreement(*m_unit, *m_noteUnit);
+    }
+}
+
+void
+RttText::ReadWords(const std::string& text)
+{
+    const auto doubt = [this](const std::string& message) {
+        if (std::ranges::count(m_doubts, message) == 0)
+        {
+            m_doubts.push_back(message);
+        }
+    };
+    if (UnitIn(text) != UnitIn(NameKey(text)))
+    {
+        doubt("US in " + Quoted(text) + " is read as a country; for microseconds, write us");
+    }
+    const auto words = DirectionWordsIn(text);
+    m_isOneWay = !words.roundTrip && (m_isOneWay || words.oneWay);
+    if (m_isOneWay && words.oneWay)
+    {
+        doubt(Quoted(text) + " has one-way delays, so the RTTs are twice as long");
+    }
+    else if (words.oneWay || (words.delay && !words.roundTrip && !m_isOneWay))
+    {
+        doubt(Quoted(text) + " is read as RTTs; if these are one-way delays, call it one_way_ms");
+    }
+}
+
+void
+CheckTextHasNoRtts(const std::vector<TableRow>& text,
+                   const std::vector<std::string>& sites,
+                   const std::string& label)
+{
+    std::set<std::string> keys;
+    std::set<std::string> words;
+    for (const auto& site : sites)
+    {
+        keys.insert(NameKey(site));
+        std::ranges::copy(WordsOfRttText(site), std::inserter(words, words.end()));
+    }
+    for (const auto& row : text)
+    {
+        const bool isPair = keys.contains(NameKey(row.At(0))) && keys.contains(NameKey(row.At(1)));
+        if (!row.IsComment() && (isPair || HasSiteAndTime(row, words)))
+        {
+            throw InputError(
+                fmt::format("{}:{}", label, row.line),
+                Quoted(output::Join(row.cells, ",")) +
+                    " looks like an RTT, but cannot be read: write it like the others, "
+                    "or put # before it");
+        }
+    }
+}
+
+} // namespace etcdlab
