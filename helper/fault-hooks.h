@@ -6,11 +6,7 @@
 #include "helper/link-faults.h"
 #include "helper/member-operator.h"
 #include "model/etcd/member/etcd-member.h"
-#include "model/fault/api-server-site.h"
 #include "model/fault/fault-type.h"
-#include "model/fault/node-site.h"
-#include "model/fault/recovery-site.h"
-#include "model/fault/upgrade-site.h"
 #include "model/proxy/tcp-proxy.h"
 #include "model/transport/wan.h"
 
@@ -44,15 +40,11 @@ struct RestartableApiServers
     /// @param endpoints names of members; empty: as before
     std::function<void(const std::string& node, const std::vector<std::string>& endpoints)> start =
         {};
-    std::function<Undo(const std::string& node, bool withoutPower)> stopNode = {}; //!< see NodeSite
+    std::function<Undo(const std::string& node, bool withoutPower)> stopNode = {};
 };
 
 /// Remembers which fault holds what. So faults may overlap and heal in any order.
-class FaultHooks : public FaultSite,
-                   public ApiServerSite,
-                   public NodeSite,
-                   public RecoverySite,
-                   public UpgradeSite
+class FaultHooks : public FaultSite
 {
   public:
     FaultHooks(Wan& wan,

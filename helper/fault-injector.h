@@ -65,12 +65,6 @@ class FaultInjector
     /// @param since only the faults with this `since`, "warmup" or "load"; empty: all
     void Start(const std::string& since = "");
 
-    /// All faults, also those drawn at random, in the order in which they were added.
-    const std::vector<FaultConfig>& GetSchedule() const
-    {
-        return m_schedule;
-    }
-
     /// The faults that have struck so far.
     const FaultLog& GetLog() const
     {

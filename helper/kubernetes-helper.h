@@ -52,7 +52,7 @@ class KubernetesHelper
     void StopApiServer(const std::string& node);
     void StartApiServer(const std::string& node);
 
-    /// See NodeSite.
+    /// Implements FaultSite::StopNode.
     Undo StopNode(const std::string& node, bool withoutPower);
 
     /// Whether a node is down or shutting down. Its API server may still be exiting.

@@ -48,7 +48,7 @@ case ${1:-} in
         [[ -z $found ]] || fail "These slow down the build. Use model/base/json-text.h or regular-expression.h:"$'\n'"$found"
         ;;
     faults)
-        names=$(cat model/fault/*.cc | tr -d '\n' | grep -oP 'DeclareFault\(\s*"\K[a-z-]+' | paste -sd '|')
+        names=$(cat model/fault/*.cc | tr -d '\n' | grep -oP 'Add(Process)?Fault\(\s*"\K[a-z-]+' | paste -sd '|')
         builders='analysis/study/(change|swarm|advise)/|helper/program/|analysis/study/compare/clients\.cc|helper/scenario/older-defaults\.cc'
         builders+='|analysis/report/run/next-questions\.cc|analysis/study/review/failures\.cc'
         # etcdctl has commands of the same names, and an outage has the reason "partition".

@@ -26,14 +26,8 @@ struct Judgement
     std::vector<Finding> violations;
     std::vector<std::string> undecided; //!< keys for which the search for an order gave up
     DurabilityResult durability;
-    std::uint64_t unseen = 0; //!< changes that watches missed because the store's revision went back
-
-    Verdict GetVerdict() const
-    {
-        return !violations.empty()  ? Verdict::VIOLATION
-               : !undecided.empty() ? Verdict::UNKNOWN
-                                    : Verdict::OK;
-    }
+    std::uint64_t unseen =
+        0; //!< changes that watches missed because the store's revision went back
 };
 
 /**

@@ -74,12 +74,6 @@ Availability::NodesNotReady() const
 }
 
 ApiOutages
-FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed)
-{
-    return FindApiOutages(requests, probed, DEFAULT_DEADLINE);
-}
-
-ApiOutages
 FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed, Duration deadline)
 {
     std::vector<kube::ApiRequest> probes;

@@ -35,8 +35,6 @@ struct Availability
 };
 
 /// @param requests those of other components than the probe are ignored
-ApiOutages FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed);
-/// The same with another deadline than the default one.
 ApiOutages FindApiOutages(const std::vector<kube::ApiRequest>& requests,
                           Window probed,
                           Duration deadline);

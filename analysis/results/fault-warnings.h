@@ -10,9 +10,6 @@
 namespace etcdlab
 {
 
-/// Always empty, because outages do not depend on the request rate.
-std::optional<Warning> SparseRequestsWarning(const Scenario& scenario, const RunResult& result);
-
 /// The run, or an API server's load, ended before a fault.
 std::optional<Warning> FaultNotReachedWarning(const Scenario& scenario, const RunResult& result);
 

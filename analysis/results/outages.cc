@@ -188,14 +188,6 @@ AddOutages(const Scenario& scenario, RunResult& result)
     }
 }
 
-bool
-HasLowerBound(const std::map<std::string, ApiServerOutcome>& servers)
-{
-    return std::ranges::any_of(servers, [](const auto& server) {
-        return server.second.longestOutage.value_or(Outage{}).lowerBound;
-    });
-}
-
 Duration
 LongestDownTime(const Outcomes& outcomes)
 {

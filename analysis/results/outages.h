@@ -12,9 +12,6 @@ namespace etcdlab
 /// @param result with its requests, faults and reigns, and its timelines if it has any
 void AddOutages(const Scenario& scenario, RunResult& result);
 
-/// Whether the load ended during an outage of one of these API servers.
-bool HasLowerBound(const std::map<std::string, ApiServerOutcome>& servers);
-
 /// The largest total time for which one API server was down.
 Duration LongestDownTime(const Outcomes& outcomes);
 

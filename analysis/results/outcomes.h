@@ -57,19 +57,6 @@ struct Unavailability
     }
 };
 
-/// The times, longer than the default deadline, from the start of a request to the next success.
-/// @param requests in any order
-/// @param counts whether a request is of the kind
-Unavailability FindUnavailability(const std::vector<RequestRecord>& requests,
-                                  const std::function<bool(const RequestRecord&)>& counts);
-
-/// The same as FindUnavailability. It ignores the other arguments.
-Unavailability FindOutages(const std::vector<RequestRecord>& requests,
-                           const std::function<bool(const RequestRecord&)>& counts,
-                           const std::vector<Window>& leaderless,
-                           const std::vector<Window>& faults,
-                           std::optional<Duration> thinkTime = {});
-
 /// Whether a request is a put, a deletion or a transaction (also Kubernetes' "Txn-create" etc.).
 bool IsWrite(const RequestRecord& request);
 

@@ -72,9 +72,8 @@ MakeOutcomes(const std::vector<RequestRecord>& requests,
                    : outcomes.ambiguous);
         }
     }
-    // For programs that do not call AddOutages, which replaces these two.
-    outcomes.all = FindUnavailability(requests, [](const auto&) { return true; });
-    outcomes.writes = FindUnavailability(requests, IsWrite);
+    outcomes.all.threshold = DEFAULT_DEADLINE; // AddOutages leaves a run without requests as it is.
+    outcomes.writes.threshold = DEFAULT_DEADLINE;
     outcomes.silences = FindSilences(requests);
     const Window load{requests.empty() ? end : requests.front().start, end};
     outcomes.elections = elections;

@@ -73,15 +73,13 @@ class AddMemberFault : public MemberChangeFault
     }
 };
 
-const bool addMemberDeclared = DeclareFault(
+const bool addMemberRegistered = AddFault(
     "add-member",
+    "adds a member listed in topology.joining to the cluster and starts it (etcdctl member add)",
     {.effects = {FaultEffect::ADDS_MEMBER},
      .clause = "% joined",
      .mark = "added",
-     .narration = {"The leader is asked to add %.", "% has been added to the cluster."}});
-const bool addMemberRegistered = FaultRegistry::Add(
-    "add-member",
-    "adds a member listed in topology.joining to the cluster and starts it (etcdctl member add)",
+     .narration = {"The leader is asked to add %.", "% has been added to the cluster."}},
     {ForSetting(),
      TargetSetting(),
      {"learner",

@@ -38,24 +38,23 @@ class ClockDriftFault : public TargetFault
     }
 };
 
-const bool clockDriftDeclared = DeclareFault("clock-drift",
-                                             {.effects = {},
-                                              .clause = "the clock of % drifted",
-                                              .mark = "clock drift",
-                                              .ending = "drift ends",
-                                              .isOnlySimulated = true});
-const bool clockDriftRegistered = FaultRegistry::Add(
-    "clock-drift",
-    "makes a member's clock, and with it its Raft ticks, run fast or slow",
-    {ForSetting(),
-     TargetSetting(),
-     {"clock_rate",
-      1.0,
-      {.help = "Speed of the member's clock relative to real time. 2 is twice as fast",
-       .min = 0.01,
-       .max = 100},
-      Setting::Presence::NEEDED}},
-    [](const Settings&) { return std::make_unique<ClockDriftFault>(); });
+const bool clockDriftRegistered =
+    AddFault("clock-drift",
+             "makes a member's clock, and with it its Raft ticks, run fast or slow",
+             {.effects = {},
+              .clause = "the clock of % drifted",
+              .mark = "clock drift",
+              .ending = "drift ends",
+              .isOnlySimulated = true},
+             {ForSetting(),
+              TargetSetting(),
+              {"clock_rate",
+               1.0,
+               {.help = "Speed of the member's clock relative to real time. 2 is twice as fast",
+                .min = 0.01,
+                .max = 100},
+               Setting::Presence::NEEDED}},
+             [](const Settings&) { return std::make_unique<ClockDriftFault>(); });
 
 } // namespace
 

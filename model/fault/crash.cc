@@ -8,15 +8,14 @@ namespace etcdlab
 namespace
 {
 
-const bool crashDeclared = DeclareFault("crash",
-                                        {.effects = {FaultEffect::STOPS_MEMBER},
-                                         .clause = "% crashed",
-                                         .mark = "crashed",
-                                         .ending = "restarted",
-                                         .narration = {"% crashes."}});
 const bool crashRegistered =
     AddProcessFault("crash",
                     "kills a member or a proxy (kill -9); with `for`, it restarts after that time",
+                    {.effects = {FaultEffect::STOPS_MEMBER},
+                     .clause = "% crashed",
+                     .mark = "crashed",
+                     .ending = "restarted",
+                     .narration = {"% crashes."}},
                     &FaultSite::Crash,
                     true);
 

@@ -9,6 +9,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace etcdlab
 {
@@ -80,6 +81,42 @@ class FaultSite
     virtual Undo StickDisk(const std::string& member) = 0;
     /// Undone by freeing room on the disk, and starting the member if it has died.
     virtual Undo FillDisk(const std::string& member) = 0;
+
+    /// Stop the node's API server, scheduler, controller manager or kubelets, if it has any.
+    /// @param withoutPower whether the node then drops connections silently instead of refusing them
+    virtual Undo StopNode(const std::string& node, bool withoutPower) = 0;
+
+    /// The API servers' nodes.
+    virtual std::vector<std::string> ApiServers() const = 0;
+
+    /**
+     * Stop an API server, and start it again. Of several restarts at once, the last one ends them.
+     *
+     * @param endpoints the members that it uses from then on; empty: as before
+     * @param takes how long it is down
+     * @param done called when it has started
+     */
+    virtual void RestartApiServer(const std::string& node,
+                                  const std::vector<std::string>& endpoints,
+                                  Duration takes,
+                                  Answer done) = 0;
+
+    /// The member runs this version from its next start on.
+    virtual void InstallVersion(const std::string& member, const std::string& version) = 0;
+
+    /// etcdctl snapshot save. @return false if the member does not run
+    virtual bool SaveSnapshot(const std::string& member) = 0;
+
+    /// Restore the snapshot that was saved last on these nodes (etcdutl snapshot restore), and start
+    /// them as a new cluster. @param raise what to add to the store's revision (--bump-revision)
+    /// @param done called when all of them serve clients
+    virtual void RestoreSnapshot(const std::vector<std::string>& members,
+                                 std::uint64_t raise,
+                                 Answer done) = 0;
+
+    /// Start a member with --force-new-cluster. @param keepsFlag at later starts, too
+    /// @param done called when it serves clients
+    virtual void ForceNewCluster(const std::string& member, bool keepsFlag, Answer done) = 0;
 };
 
 } // namespace etcdlab

@@ -3,22 +3,16 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 
 namespace etcdlab
 {
 
-namespace
-{
-
 std::map<std::string, FaultTraits, std::less<>>&
-DeclaredFaults()
+DeclaredFaultTraits()
 {
     static std::map<std::string, FaultTraits, std::less<>> declared;
     return declared;
 }
-
-} // namespace
 
 const char*
 NameOf(FaultEffect effect)
@@ -34,18 +28,12 @@ NameOf(FaultEffect effect)
     return NAMES.at(static_cast<std::size_t>(effect));
 }
 
-bool
-DeclareFault(const std::string& type, FaultTraits traits)
-{
-    return DeclaredFaults().emplace(type, std::move(traits)).second;
-}
-
 FaultTraits
 TraitsOf(std::string_view type)
 {
-    const auto found = DeclaredFaults().find(type);
+    const auto found = DeclaredFaultTraits().find(type);
     const std::string name(type);
-    return found == DeclaredFaults().end()
+    return found == DeclaredFaultTraits().end()
                ? FaultTraits{{}, "% was affected by " + name, name, "ended"}
                : found->second;
 }

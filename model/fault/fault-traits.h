@@ -9,6 +9,7 @@
 #include "model/fault/fault-record.h"
 
 #include <initializer_list>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -58,8 +59,8 @@ struct FaultTraits
     bool isOnlySimulated = false; //!< Whether `emulate` cannot do it to real members.
 };
 
-/// Call it where the type is registered. @return whether this is the type's first declaration
-bool DeclareFault(const std::string& type, FaultTraits traits);
+/// By type. AddFault fills it.
+std::map<std::string, FaultTraits, std::less<>>& DeclaredFaultTraits();
 
 /// A type without a declaration, such as a user's own, lasts and is called by its name.
 FaultTraits TraitsOf(std::string_view type);

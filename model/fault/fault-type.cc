@@ -44,12 +44,12 @@ ForSetting()
 Setting
 TargetSetting()
 {
-    return {
-        "target",
-        "",
-        {.help = "The member to affect, or leader for the member that is the leader at that time. "
+    return {"target",
+            "",
+            {.help =
+                 "The member to affect, or leader for the member that is the leader at that time. "
                  "crash and restart also accept proxy (all proxies) and proxy@NODE (one of them)"},
-        Setting::Presence::NEEDED};
+            Setting::Presence::NEEDED};
 }
 
 Setting
@@ -61,25 +61,6 @@ LinkSetting()
                      "direction from a to b. The ends are nodes, routers or sites",
              .kind = "link"},
             Setting::Presence::NEEDED};
-}
-
-std::vector<Setting>
-SettingsOfKeys(const FaultType& type)
-{
-    std::vector<Setting> settings;
-    for (const auto& key : type.Keys())
-    {
-        for (auto setting : {ForSetting(), TargetSetting(), LinkSetting()})
-        {
-            if (setting.name == key.name)
-            {
-                setting.presence =
-                    key.needed ? Setting::Presence::NEEDED : Setting::Presence::OPTIONAL;
-                settings.push_back(std::move(setting));
-            }
-        }
-    }
-    return settings;
 }
 
 std::vector<std::string>
@@ -364,15 +345,30 @@ class ProcessFault : public TargetFault
 } // namespace
 
 bool
+AddFault(const std::string& name,
+         std::string summary,
+         FaultTraits traits,
+         std::vector<Setting> settings,
+         FaultRegistry::Factory make)
+{
+    DeclaredFaultTraits().emplace(name, std::move(traits));
+    return FaultRegistry::Add(name, std::move(summary), std::move(settings), std::move(make));
+}
+
+bool
 AddProcessFault(const std::string& name,
                 const std::string& summary,
+                FaultTraits traits,
                 Undo (FaultSite::*strike)(const std::string& process),
                 bool proxies)
 {
-    return FaultRegistry::Add(
-        name, summary, {ForSetting(), TargetSetting()}, [strike, proxies](const Settings&) {
-            return std::make_unique<ProcessFault>(strike, proxies);
-        });
+    return AddFault(name,
+                    summary,
+                    std::move(traits),
+                    {ForSetting(), TargetSetting()},
+                    [strike, proxies](const Settings&) {
+                        return std::make_unique<ProcessFault>(strike, proxies);
+                    });
 }
 
 } // namespace etcdlab

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The base classes of faults, and functions that several faults use.
 //
-// To add a fault, write one file with its class, its traits (fault-traits.h) and its registration,
-// like slow-disk.cc.
+// To add a fault, write one file with its class and a call of AddFault, like slow-disk.cc.
 #pragma once
 
 #include "model/base/registry.h"
 #include "model/base/routes.h"
 #include "model/fault/fault-config.h"
 #include "model/fault/fault-site.h"
+#include "model/fault/fault-traits.h"
 #include "model/raft/quorum-rule.h"
 #include "model/transport/link-config.h"
 
@@ -66,20 +66,7 @@ class FaultType
   public:
     static constexpr const char* KIND = "fault";
 
-    /// One of the settings `for`, `target` and `link`.
-    struct Key
-    {
-        std::string name;
-        bool needed = false;
-    };
-
     virtual ~FaultType() = default;
-
-    /// The settings of a type that is registered without any, as in 0.1.0.
-    virtual std::vector<Key> Keys() const
-    {
-        return {};
-    }
 
     /// Check that the fault can strike here. Its single settings have been checked already.
     virtual std::optional<FaultProblem> Check(const FaultConfig& config,
@@ -117,22 +104,15 @@ class FaultType
                                              const FaultScope& scope) const;
 };
 
-/// The settings that a type's Keys name.
-std::vector<Setting> SettingsOfKeys(const FaultType& type);
+/// A type that is added to it directly has no traits: it lasts, and is called by its name.
+using FaultRegistry = Registry<FaultType>;
 
-struct FaultRegistry : Registry<FaultType>
-{
-    using Registry::Add;
-
-    /// A type that declares no settings has those of its Keys.
-    template <class Maker>
-    static bool Add(const char* name, std::string summary, Maker make)
-    {
-        return Add(name, std::move(summary), SettingsOfKeys(*make()), [make](const Settings&) {
-            return make();
-        });
-    }
-};
+/// Register a type with its traits. @return whether it is the first of its name
+bool AddFault(const std::string& name,
+              std::string summary,
+              FaultTraits traits,
+              std::vector<Setting> settings,
+              FaultRegistry::Factory make);
 
 /// Settings that many types have.
 Setting ForSetting();
@@ -223,6 +203,7 @@ class TargetFault : public FaultType
 /// @param proxies whether proxies are targets, too
 bool AddProcessFault(const std::string& name,
                      const std::string& summary,
+                     FaultTraits traits,
                      Undo (FaultSite::*strike)(const std::string& process),
                      bool proxies = false);
 

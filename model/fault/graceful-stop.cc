@@ -8,16 +8,14 @@ namespace etcdlab
 namespace
 {
 
-const bool gracefulStopDeclared =
-    DeclareFault("graceful-stop",
-                 {.effects = {FaultEffect::STOPS_MEMBER, FaultEffect::SHUTS_DOWN},
-                  .clause = "% was stopped",
-                  .mark = "stopped",
-                  .ending = "restarted",
-                  .narration = {"% begins a graceful shutdown."}});
 const bool gracefulStopRegistered = AddProcessFault(
     "graceful-stop",
     "sends SIGTERM to a member, which transfers leadership and exits; with `for`, it restarts",
+    {.effects = {FaultEffect::STOPS_MEMBER, FaultEffect::SHUTS_DOWN},
+     .clause = "% was stopped",
+     .mark = "stopped",
+     .ending = "restarted",
+     .narration = {"% begins a graceful shutdown."}},
     &FaultSite::StopGracefully);
 
 } // namespace

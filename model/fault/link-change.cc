@@ -92,17 +92,15 @@ class LinkChangeFault : public FaultType
     }
 };
 
-const bool linkChangeDeclared =
-    DeclareFault("link-change",
-                 {.effects = {FaultEffect::CHANGES_LINKS},
-                  .clause = "the link % changed",
-                  .mark = "link changed",
-                  .ending = "link restored",
-                  .narration = {"The settings of the link % change.",
-                                "The link % returns to its previous settings."}});
-const bool linkChangeRegistered = FaultRegistry::Add(
+const bool linkChangeRegistered = AddFault(
     "link-change",
     "changes the delay, jitter, packet loss or bandwidth of a link, in one or both directions",
+    {.effects = {FaultEffect::CHANGES_LINKS},
+     .clause = "the link % changed",
+     .mark = "link changed",
+     .ending = "link restored",
+     .narration = {"The settings of the link % change.",
+                   "The link % returns to its previous settings."}},
     {ForSetting(),
      LinkSetting(),
      {"delay",

@@ -44,18 +44,16 @@ class LinkDownFault : public FaultType
     }
 };
 
-const bool linkDownDeclared =
-    DeclareFault("link-down",
-                 {.effects = {FaultEffect::CUTS_LINKS},
-                  .clause = "the link % went down",
-                  .mark = "link down",
-                  .ending = "link up",
-                  .narration = {"The link % goes down.", "The link % is up again."}});
 const bool linkDownRegistered =
-    FaultRegistry::Add("link-down",
-                       "drops every packet on a link, in one or both directions",
-                       {ForSetting(), LinkSetting()},
-                       [](const Settings&) { return std::make_unique<LinkDownFault>(); });
+    AddFault("link-down",
+             "drops every packet on a link, in one or both directions",
+             {.effects = {FaultEffect::CUTS_LINKS},
+              .clause = "the link % went down",
+              .mark = "link down",
+              .ending = "link up",
+              .narration = {"The link % goes down.", "The link % is up again."}},
+             {ForSetting(), LinkSetting()},
+             [](const Settings&) { return std::make_unique<LinkDownFault>(); });
 
 } // namespace
 

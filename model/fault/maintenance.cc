@@ -76,18 +76,16 @@ class OperatorsRequest : public FaultType
     void (FaultSite::*m_ask)(FaultSite::Answer);
 };
 
-const bool defragDeclared =
-    DeclareFault("defrag",
-                 {.effects = {FaultEffect::DEFRAGMENTS},
-                  .clause = "% was defragmented",
-                  .mark = "defragmenting",
-                  .ending = "done",
-                  .narration = {"% starts defragmentation. It serves no clients meanwhile, but "
-                                "still replicates the Raft log.",
-                                "% finishes defragmentation and serves clients again."}});
-const bool defragRegistered = FaultRegistry::Add(
+const bool defragRegistered = AddFault(
     "defrag",
     "defragments a member (etcdctl defrag), which blocks its client requests while Raft continues",
+    {.effects = {FaultEffect::DEFRAGMENTS},
+     .clause = "% was defragmented",
+     .mark = "defragmenting",
+     .ending = "done",
+     .narration = {"% starts defragmentation. It serves no clients meanwhile, but "
+                   "still replicates the Raft log.",
+                   "% finishes defragmentation and serves clients again."}},
     {{"for",
       Duration{0},
       {.help = "Duration of the defragmentation. If unset, it is 5 s per GB in use, or longer on a "
@@ -99,20 +97,18 @@ const bool defragRegistered = FaultRegistry::Add(
      TargetSetting()},
     [](const Settings&) { return std::make_unique<Defrag>(); });
 
-const bool compactDeclared = DeclareFault(
-    "compact", {.effects = {}, .clause = "the history was compacted", .mark = "compacted"});
-const bool compactRegistered = FaultRegistry::Add(
+const bool compactRegistered = AddFault(
     "compact",
     "compacts the key history up to the current revision (etcdctl compact)",
+    {.effects = {}, .clause = "the history was compacted", .mark = "compacted"},
     {},
     [](const Settings&) { return std::make_unique<OperatorsRequest>(&FaultSite::Compact); });
 
-const bool disarmAlarmDeclared = DeclareFault(
-    "disarm-alarm", {.effects = {}, .clause = "the alarm was disarmed", .mark = "alarm disarmed"});
-const bool disarmRegistered = FaultRegistry::Add(
+const bool disarmRegistered = AddFault(
     "disarm-alarm",
     "clears the NOSPACE alarm (etcdctl alarm disarm), so puts succeed if the database is below its "
     "quota",
+    {.effects = {}, .clause = "the alarm was disarmed", .mark = "alarm disarmed"},
     {},
     [](const Settings&) { return std::make_unique<OperatorsRequest>(&FaultSite::DisarmAlarms); });
 

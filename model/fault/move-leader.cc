@@ -35,15 +35,14 @@ class MoveLeaderFault : public FaultType
     }
 };
 
-const bool moveLeaderDeclared = DeclareFault("move-leader",
-                                             {.effects = {FaultEffect::MOVES_LEADER},
-                                              .clause = "a leadership transfer to % was requested",
-                                              .mark = "leadership transfer"});
 const bool moveLeaderRegistered =
-    FaultRegistry::Add("move-leader",
-                       "transfers leadership to a member (etcdctl move-leader)",
-                       {TargetSetting()},
-                       [](const Settings&) { return std::make_unique<MoveLeaderFault>(); });
+    AddFault("move-leader",
+             "transfers leadership to a member (etcdctl move-leader)",
+             {.effects = {FaultEffect::MOVES_LEADER},
+              .clause = "a leadership transfer to % was requested",
+              .mark = "leadership transfer"},
+             {TargetSetting()},
+             [](const Settings&) { return std::make_unique<MoveLeaderFault>(); });
 
 } // namespace
 

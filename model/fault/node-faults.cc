@@ -2,7 +2,7 @@
 // A whole node loses power or reboots, with everything that runs on it.
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
-#include "model/fault/node-site.h"
+#include "model/fault/power-off.h"
 
 namespace etcdlab
 {
@@ -24,10 +24,7 @@ AllOf(std::vector<Undo> undos)
 void
 StopProcesses(const std::string& node, bool withoutPower, FaultSite& site, std::vector<Undo>& undos)
 {
-    if (auto* nodes = dynamic_cast<NodeSite*>(&site))
-    {
-        undos.push_back(nodes->StopNode(node, withoutPower));
-    }
+    undos.push_back(site.StopNode(node, withoutPower));
     if (site.Exists(node))
     {
         undos.push_back(withoutPower ? site.Crash(node) : site.StopGracefully(node));
@@ -107,34 +104,30 @@ NodeSetting()
             Setting::Presence::NEEDED};
 }
 
-const bool powerOffDeclared =
-    DeclareFault("power-off",
-                 {.effects = {FaultEffect::STOPS_MEMBER,
-                              FaultEffect::STOPS_NODE,
-                              FaultEffect::CUTS_POWER,
-                              FaultEffect::CUTS_LINKS},
-                  .clause = "% lost power",
-                  .mark = "power lost",
-                  .ending = "power restored",
-                  .narration = {"% loses power.", "Power is restored at %."}});
-const bool powerOffRegistered = FaultRegistry::Add(
+const bool powerOffRegistered = AddFault(
     "power-off",
     "cuts the power to a node: all its processes die, and it stops responding without closing its "
     "connections",
+    {.effects = {FaultEffect::STOPS_MEMBER,
+                 FaultEffect::STOPS_NODE,
+                 FaultEffect::CUTS_POWER,
+                 FaultEffect::CUTS_LINKS},
+     .clause = "% lost power",
+     .mark = "power lost",
+     .ending = "power restored",
+     .narration = {"% loses power.", "Power is restored at %."}},
     {ForSetting(), NodeSetting()},
     [](const Settings&) { return std::make_unique<NodeFault>(true); });
 
-const bool rebootDeclared = DeclareFault(
+const bool rebootRegistered = AddFault(
     "reboot",
+    "shuts a node down gracefully and starts it again: its member transfers leadership, and its "
+    "API server closes its connections",
     {.effects = {FaultEffect::STOPS_MEMBER, FaultEffect::SHUTS_DOWN, FaultEffect::STOPS_NODE},
      .clause = "% was rebooted",
      .mark = "shut down",
      .ending = "started",
-     .narration = {"% begins a graceful reboot."}});
-const bool rebootRegistered = FaultRegistry::Add(
-    "reboot",
-    "shuts a node down gracefully and starts it again: its member transfers leadership, and its "
-    "API server closes its connections",
+     .narration = {"% begins a graceful reboot."}},
     {{"for",
       Duration{0},
       {.help = "Time from the shutdown until the node's processes start again",

@@ -209,16 +209,14 @@ class PartitionFault : public FaultType
     }
 };
 
-const bool partitionDeclared =
-    DeclareFault("partition",
-                 {.effects = {FaultEffect::CUTS_PATHS},
-                  .clause = "% was cut off by a partition",
-                  .mark = "partitioned",
-                  .ending = "reconnected",
-                  .narration = {"The network is partitioned: %.", "The partition ends."}});
-const bool partitionRegistered = FaultRegistry::Add(
+const bool partitionRegistered = AddFault(
     "partition",
     "partitions the network into groups of nodes, in both directions or in one (one_way)",
+    {.effects = {FaultEffect::CUTS_PATHS},
+     .clause = "% was cut off by a partition",
+     .mark = "partitioned",
+     .ending = "reconnected",
+     .narration = {"The network is partitioned: %.", "The partition ends."}},
     {ForSetting(),
      {"groups",
       NodeGroups{},

@@ -8,17 +8,15 @@ namespace etcdlab
 namespace
 {
 
-const bool pauseDeclared =
-    DeclareFault("pause",
-                 {.effects = {FaultEffect::PAUSES_MEMBER},
-                  .clause = "% was paused",
-                  .mark = "paused",
-                  .ending = "resumed",
-                  .narration = {"%'s process is paused.",
-                                "% resumes and processes the messages that have queued up."}});
 const bool pauseRegistered =
     AddProcessFault("pause",
                     "freezes a member (SIGSTOP); with `for`, it resumes after that time",
+                    {.effects = {FaultEffect::PAUSES_MEMBER},
+                     .clause = "% was paused",
+                     .mark = "paused",
+                     .ending = "resumed",
+                     .narration = {"%'s process is paused.",
+                                   "% resumes and processes the messages that have queued up."}},
                     &FaultSite::Pause);
 
 } // namespace

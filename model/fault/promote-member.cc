@@ -56,15 +56,13 @@ class PromoteMemberFault : public MemberChangeFault
     }
 };
 
-const bool promoteMemberDeclared = DeclareFault(
+const bool promoteMemberRegistered = AddFault(
     "promote-member",
+    "promotes a learner that has caught up to a voting member (etcdctl member promote)",
     {.effects = {FaultEffect::PROMOTES_MEMBER},
      .clause = "% was promoted",
      .mark = "promoted",
-     .narration = {"The leader is asked to promote the learner %.", "% is now a voting member."}});
-const bool promoteMemberRegistered = FaultRegistry::Add(
-    "promote-member",
-    "promotes a learner that has caught up to a voting member (etcdctl member promote)",
+     .narration = {"The leader is asked to promote the learner %.", "% is now a voting member."}},
     {ForSetting(), TargetSetting()},
     [](const Settings&) { return std::make_unique<PromoteMemberFault>(); });
 

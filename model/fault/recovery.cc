@@ -1,21 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What an operator does when a majority of the members is lost for good: begin another cluster, with a snapshot or with
 // the data of a member that is left.
+#include "model/fault/fault-type.h"
 #include "model/fault/member-change.h"
-#include "model/fault/recovery-site.h"
 
 namespace etcdlab
 {
 
 namespace
 {
-
-/// Only simulated clusters can do this; no other runs such a scenario.
-RecoverySite&
-RecoveryOf(FaultSite& site)
-{
-    return dynamic_cast<RecoverySite&>(site);
-}
 
 /// From now on only these are members. All others have been removed.
 void
@@ -45,7 +38,7 @@ class SaveSnapshotFault : public FaultType
                   FaultSite& site) const override
     {
         const auto members = Resolve(config.Target(), scope, site);
-        const bool saved = !members.empty() && RecoveryOf(site).SaveSnapshot(members.front());
+        const bool saved = !members.empty() && site.SaveSnapshot(members.front());
         return {saved ? members.front() : "", {}};
     }
 
@@ -89,7 +82,7 @@ class RestoreSnapshotFault : public NewClusterFault
         const auto members = Members(config);
         const auto raise = config.Find<std::uint64_t>("bump_revision").value_or(0);
         return {Joined(members), {}, [&site, members, raise](FaultSite::Answer answer) {
-                    RecoveryOf(site).RestoreSnapshot(members, raise, std::move(answer));
+                    site.RestoreSnapshot(members, raise, std::move(answer));
                 }};
     }
 
@@ -139,7 +132,7 @@ class ForceNewClusterFault : public NewClusterFault
         const auto member = config.Target();
         const bool keeps = config.Find<bool>("keep_flag").value_or(false);
         return {member, {}, [&site, member, keeps](FaultSite::Answer answer) {
-                    RecoveryOf(site).ForceNewCluster(member, keeps, std::move(answer));
+                    site.ForceNewCluster(member, keeps, std::move(answer));
                 }};
     }
 
@@ -149,28 +142,25 @@ class ForceNewClusterFault : public NewClusterFault
     }
 };
 
-const bool saveSnapshotDeclared = DeclareFault("save-snapshot",
-                                               {.effects = {FaultEffect::SAVES_SNAPSHOT},
-                                                .clause = "a snapshot was saved",
-                                                .mark = "snapshot saved",
-                                                .isOnlySimulated = true});
 const bool saveSnapshotRegistered =
-    FaultRegistry::Add("save-snapshot",
-                       "saves a snapshot of a member (etcdctl snapshot save); the load that this "
-                       "causes is not simulated",
-                       {TargetSetting()},
-                       [](const Settings&) { return std::make_unique<SaveSnapshotFault>(); });
+    AddFault("save-snapshot",
+             "saves a snapshot of a member (etcdctl snapshot save); the load that this "
+             "causes is not simulated",
+             {.effects = {FaultEffect::SAVES_SNAPSHOT},
+              .clause = "a snapshot was saved",
+              .mark = "snapshot saved",
+              .isOnlySimulated = true},
+             {TargetSetting()},
+             [](const Settings&) { return std::make_unique<SaveSnapshotFault>(); });
 
-const bool restoreSnapshotDeclared =
-    DeclareFault("restore-snapshot",
-                 {.effects = {FaultEffect::RESTORES_SNAPSHOT, FaultEffect::BEGINS_CLUSTER},
-                  .clause = "a snapshot was restored",
-                  .mark = "restored",
-                  .isOnlySimulated = true});
-const bool restoreSnapshotRegistered = FaultRegistry::Add(
+const bool restoreSnapshotRegistered = AddFault(
     "restore-snapshot",
     "starts a new cluster from the latest snapshot (etcdutl snapshot restore with a new "
     "--initial-cluster-token); later writes are lost",
+    {.effects = {FaultEffect::RESTORES_SNAPSHOT, FaultEffect::BEGINS_CLUSTER},
+     .clause = "a snapshot was restored",
+     .mark = "restored",
+     .isOnlySimulated = true},
     {{"members",
       std::vector<std::string>{},
       {.help = "The members of the new cluster, from topology.members and topology.joining. Those "
@@ -185,18 +175,16 @@ const bool restoreSnapshotRegistered = FaultRegistry::Add(
       Setting::Presence::OPTIONAL}},
     [](const Settings&) { return std::make_unique<RestoreSnapshotFault>(); });
 
-const bool forceNewClusterDeclared = DeclareFault(
+const bool forceNewClusterRegistered = AddFault(
     "force-new-cluster",
+    "restarts a member with --force-new-cluster: it keeps its data, and all other members are "
+    "removed",
     {.effects = {FaultEffect::BEGINS_CLUSTER},
      .clause = "% was restarted as a new cluster",
      .mark = "new cluster",
      .narration =
          {"% starts with --force-new-cluster. It keeps its data and removes all other members."},
-     .isOnlySimulated = true});
-const bool forceNewClusterRegistered = FaultRegistry::Add(
-    "force-new-cluster",
-    "restarts a member with --force-new-cluster: it keeps its data, and all other members are "
-    "removed",
+     .isOnlySimulated = true},
     {{"target", "", {.help = "The surviving member"}, Setting::Presence::NEEDED},
      {"keep_flag",
       false,

@@ -62,15 +62,13 @@ class RemoveMemberFault : public MemberChangeFault
     }
 };
 
-const bool removeMemberDeclared = DeclareFault(
+const bool removeMemberRegistered = AddFault(
     "remove-member",
+    "removes a member from the cluster, after which it stops permanently (etcdctl member remove)",
     {.effects = {FaultEffect::REMOVES_MEMBER},
      .clause = "% was removed",
      .mark = "removed",
-     .narration = {"The leader is asked to remove %.", "% has been removed from the cluster."}});
-const bool removeMemberRegistered = FaultRegistry::Add(
-    "remove-member",
-    "removes a member from the cluster, after which it stops permanently (etcdctl member remove)",
+     .narration = {"The leader is asked to remove %.", "% has been removed from the cluster."}},
     {ForSetting(), TargetSetting()},
     [](const Settings&) { return std::make_unique<RemoveMemberFault>(); });
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // An API server restarts, maybe with other endpoints: its --etcd-servers has changed.
 #include "model/base/cluster-size.h"
-#include "model/fault/api-server-site.h"
+#include "model/fault/fault-type.h"
 #include "model/fault/member-change.h"
 
 namespace etcdlab
@@ -31,8 +31,7 @@ class RestartApiServer : public FaultType
 
     Struck Strike(const FaultConfig& config, const FaultScope&, FaultSite& site) const override
     {
-        auto& servers = dynamic_cast<ApiServerSite&>(site);
-        auto nodes = servers.ApiServers();
+        auto nodes = site.ApiServers();
         if (!config.Target().empty())
         {
             std::erase_if(nodes, [&](const auto& node) { return node != config.Target(); });
@@ -41,10 +40,10 @@ class RestartApiServer : public FaultType
         {
             return {};
         }
-        const auto restart = [&servers, nodes, config](const FaultSite::Answer& done) {
+        const auto restart = [&site, nodes, config](const FaultSite::Answer& done) {
             for (const auto& node : nodes)
             {
-                servers.RestartApiServer(
+                site.RestartApiServer(
                     node,
                     EndpointsIn(config),
                     config.Lasts().value_or(STATIC_POD_RESTART),
@@ -61,16 +60,15 @@ class RestartApiServer : public FaultType
     }
 };
 
-const bool restartApiServerDeclared = DeclareFault("restart-api-server",
-                                                   {.effects = {FaultEffect::RESTARTS_API_SERVER},
-                                                    .clause = "% was restarted",
-                                                    .mark = "restarted",
-                                                    .ending = "started",
-                                                    .isOnlySimulated = true});
-const bool restartApiServerRegistered = FaultRegistry::Add(
+const bool restartApiServerRegistered = AddFault(
     "restart-api-server",
     "restarts an API server, optionally with new endpoints (--etcd-servers); it serves no requests "
     "meanwhile",
+    {.effects = {FaultEffect::RESTARTS_API_SERVER},
+     .clause = "% was restarted",
+     .mark = "restarted",
+     .ending = "started",
+     .isOnlySimulated = true},
     {{"for",
       Duration{0},
       {.help = "Downtime of the API server. If unset, it is 12 s, as for a static pod whose "

@@ -24,14 +24,12 @@ class RestartFault : public TargetFault
     }
 };
 
-const bool restartDeclared = DeclareFault(
+const bool restartRegistered = AddFault(
     "restart",
-    {.effects = {FaultEffect::RESTARTS_MEMBER}, .clause = "% was restarted", .mark = "restarted"});
-const bool restartRegistered =
-    FaultRegistry::Add("restart",
-                       "starts a member or a proxy that is down; a running one is killed first",
-                       {TargetSetting()},
-                       [](const Settings&) { return std::make_unique<RestartFault>(); });
+    "starts a member or a proxy that is down; a running one is killed first",
+    {.effects = {FaultEffect::RESTARTS_MEMBER}, .clause = "% was restarted", .mark = "restarted"},
+    {TargetSetting()},
+    [](const Settings&) { return std::make_unique<RestartFault>(); });
 
 } // namespace
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A site without power: its processes die, and nothing there answers until the power is back.
 #include "model/base/contains.h"
-#include "model/fault/node-site.h"
+#include "model/fault/power-off.h"
 
 #include <algorithm>
 
@@ -97,19 +97,17 @@ class SiteLossFault : public FaultType
     }
 };
 
-const bool siteLossDeclared =
-    DeclareFault("site-loss",
-                 {.effects = {FaultEffect::STOPS_MEMBER,
-                              FaultEffect::STOPS_NODE,
-                              FaultEffect::CUTS_POWER,
-                              FaultEffect::CUTS_LINKS},
-                  .clause = "% lost power",
-                  .mark = "power lost",
-                  .ending = "power restored",
-                  .narration = {"% loses power.", "Power is restored at %."}});
-const bool siteLossRegistered = FaultRegistry::Add(
+const bool siteLossRegistered = AddFault(
     "site-loss",
     "cuts the power to a site: all its processes die, and its nodes become unreachable",
+    {.effects = {FaultEffect::STOPS_MEMBER,
+                 FaultEffect::STOPS_NODE,
+                 FaultEffect::CUTS_POWER,
+                 FaultEffect::CUTS_LINKS},
+     .clause = "% lost power",
+     .mark = "power lost",
+     .ending = "power restored",
+     .narration = {"% loses power.", "Power is restored at %."}},
     {ForSetting(),
      {"target",
       "",

@@ -51,17 +51,15 @@ class SlowDiskFault : public TargetFault
     }
 };
 
-const bool slowDiskDeclared =
-    DeclareFault("slow-disk",
-                 {.effects = {FaultEffect::SLOWS_DISK},
-                  .clause = "% had a slow disk",
-                  .mark = "slow disk",
-                  .ending = "disk recovered",
-                  .narration = {"%'s disk becomes slow.", "%'s disk returns to its normal speed."},
-                  .isOnlySimulated = true});
-const bool slowDiskRegistered = FaultRegistry::Add(
+const bool slowDiskRegistered = AddFault(
     "slow-disk",
     "slows a member's disk: multiplies write times by `factor`, or adds `latency` to each fsync",
+    {.effects = {FaultEffect::SLOWS_DISK},
+     .clause = "% had a slow disk",
+     .mark = "slow disk",
+     .ending = "disk recovered",
+     .narration = {"%'s disk becomes slow.", "%'s disk returns to its normal speed."},
+     .isOnlySimulated = true},
     {ForSetting(),
      TargetSetting(),
      {"factor",

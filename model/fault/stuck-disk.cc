@@ -8,17 +8,17 @@ namespace etcdlab
 namespace
 {
 
-const bool stuckDiskDeclared =
-    DeclareFault("stuck-disk",
-                 {.effects = {FaultEffect::STALLS_DISK},
-                  .clause = "% had a stalled disk",
-                  .mark = "disk stalled",
-                  .ending = "disk recovered",
-                  .narration = {"%'s disk stops responding. % will block on its next write.",
-                                "%'s disk responds again."},
-                  .isOnlySimulated = true});
-const bool stuckDiskRegistered = AddProcessFault(
-    "stuck-disk", "stalls a member's disk, so that no write completes", &FaultSite::StickDisk);
+const bool stuckDiskRegistered =
+    AddProcessFault("stuck-disk",
+                    "stalls a member's disk, so that no write completes",
+                    {.effects = {FaultEffect::STALLS_DISK},
+                     .clause = "% had a stalled disk",
+                     .mark = "disk stalled",
+                     .ending = "disk recovered",
+                     .narration = {"%'s disk stops responding. % will block on its next write.",
+                                   "%'s disk responds again."},
+                     .isOnlySimulated = true},
+                    &FaultSite::StickDisk);
 
 } // namespace
 

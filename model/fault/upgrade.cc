@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The member stops gracefully, and starts again with another version of etcd and its old data.
 #include "model/fault/fault-type.h"
-#include "model/fault/upgrade-site.h"
 
 namespace etcdlab
 {
@@ -28,23 +27,20 @@ class Upgrade : public TargetFault
                    const std::string& member,
                    FaultSite& site) const override
     {
-        dynamic_cast<UpgradeSite&>(site).InstallVersion(
-            member, config.Find<std::string>("version").value_or(""));
+        site.InstallVersion(member, config.Find<std::string>("version").value_or(""));
         return site.StopGracefully(member);
     }
 };
 
-const bool upgradeDeclared = DeclareFault(
+const bool upgradeRegistered = AddFault(
     "upgrade",
+    "stops a member gracefully and restarts it with another etcd version",
     {.effects = {FaultEffect::STOPS_MEMBER, FaultEffect::SHUTS_DOWN, FaultEffect::CHANGES_VERSION},
      .clause = "% was upgraded",
      .mark = "upgraded",
      .ending = "restarted",
      .narration = {"% begins a graceful shutdown for its upgrade."},
-     .isOnlySimulated = true});
-const bool upgradeRegistered = FaultRegistry::Add(
-    "upgrade",
-    "stops a member gracefully and restarts it with another etcd version",
+     .isOnlySimulated = true},
     {{"for",
       Duration{0},
       {.help = "Downtime of the member", .min = 1, .max = LONGEST_FAULT},

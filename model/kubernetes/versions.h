@@ -138,10 +138,6 @@ inline constexpr std::array KNOWN_VERSIONS = {
     KubernetesVersionOf(37, "1.37.0"),
 };
 
-/// Only for programs that were written against 0.5.0, which may depend on its length.
-inline constexpr std::array KUBERNETES_VERSIONS = {
-    KNOWN_VERSIONS[0], KNOWN_VERSIONS[1], KNOWN_VERSIONS[2], KNOWN_VERSIONS[3], KNOWN_VERSIONS[4]};
-
 /// Names the facts for the reference page.
 template <class Visitor>
 void

@@ -130,18 +130,6 @@ TcpProxy::GetLeader() const
     return m_watch->Leader();
 }
 
-std::size_t
-TcpProxy::GetConnections() const
-{
-    return m_pairs.size();
-}
-
-std::uint64_t
-TcpProxy::GetRelayedBytes() const
-{
-    return m_relayedBytes;
-}
-
 std::int64_t
 TcpProxy::AssignStreams(std::int64_t stream)
 {
@@ -437,7 +425,6 @@ TcpProxy::PassOn(Direction& direction)
 {
     auto piece = std::move(direction.pieces.front());
     direction.pieces.pop_front();
-    m_relayedBytes += piece.bytes;
     m_relayedTrace(piece.bytes);
     for (const auto& mark : piece.marks)
     {

@@ -83,9 +83,6 @@ class TcpProxy : public Application
     bool IsReady() const;
     /// The member it takes for the leader; empty if it knows none.
     const std::string& GetLeader() const;
-    /// Connections relayed at the moment.
-    std::size_t GetConnections() const;
-    std::uint64_t GetRelayedBytes() const;
 
     /// kill -9: all its connections are reset. Nothing happens if it is not running.
     void Crash();
@@ -137,7 +134,6 @@ class TcpProxy : public Application
     std::unique_ptr<ProbeChannel> m_probes; //!< Of the policy.
     std::list<PairPtr> m_pairs;
     std::unique_ptr<ProcessCpu> m_cpu; //!< a new one at each start
-    std::uint64_t m_relayedBytes = 0;
     bool m_running = false;
     std::optional<std::int64_t> m_stream; //!< the first of its random streams
 

@@ -166,18 +166,8 @@ Wan::SetDown(const std::string& from, const std::string& to, bool down)
             m_converging.erase(m_converging.begin());
             FollowRoutes();
             std::ranges::for_each(m_pathsChanged, [](const auto& handler) { handler(); });
-            if (m_rerouted)
-            {
-                m_rerouted();
-            }
         });
     }
-}
-
-void
-Wan::OnReroute(std::function<void()> handler)
-{
-    m_rerouted = std::move(handler);
 }
 
 bool

@@ -196,9 +196,6 @@ class Wan
     /// The routes that packets take now. Call after Install.
     const Routes& CurrentRoutes() const;
 
-    /// Set what is called after traffic has been rerouted.
-    void OnReroute(std::function<void()> handler);
-
     /// Whether one direction of a link loses every packet, because it is down or its loss is 100 %.
     bool LosesAll(const std::string& from, const std::string& to) const;
 
@@ -233,7 +230,6 @@ class Wan
     mutable std::optional<Routes> m_routes;
     /// The links that are down, by the time at which the routes will avoid them.
     std::map<Duration, std::set<NodePair>> m_converging;
-    std::function<void()> m_rerouted;
     std::vector<std::function<void()>> m_pathsChanged;
 };
 

@@ -215,7 +215,7 @@ TEST(Timelines, OfAOneWayPartitionCountUntilALeaderCanCommit)
 TEST(Timelines, DoNotDependOnTheNameOfAFault)
 {
     static const bool registered =
-        AddProcessFault("freeze", "a user's own pause", &FaultSite::Pause);
+        AddProcessFault("freeze", "a user's own pause", TraitsOf("freeze"), &FaultSite::Pause);
     ASSERT_TRUE(registered);
     const auto under = [](const std::string& type) {
         return RunFaults("stacked", {"workload.duration=10s"}, {FaultOn(type, "a1", 1, 5)}).facts;

@@ -268,12 +268,11 @@ AddAdviseCommand(CLI::App& app)
                      "What the cluster must be able to lose without losing its quorum [site]")
         ->type_name("site|member")
         ->transform([](const std::string& text) -> std::string {
-            // CLI11 reads an enum as its number, which 0.5.0 accepted, too.
-            const std::vector<std::string> names = {"member", "site", "0", "1"};
-            const auto index = std::ranges::find(names, text) - names.begin();
-            return index < std::ssize(names)
-                       ? std::to_string(index % 2)
-                       : throw InputError("--survive", Mismatch("site or member", Quoted(text)));
+            if (text != "member" && text != "site")
+            {
+                throw InputError("--survive", Mismatch("site or member", Quoted(text)));
+            }
+            return text == "site" ? "1" : "0"; // CLI11 reads an enum as its number.
         });
     command
         ->add_option(

@@ -70,7 +70,6 @@ AddReproduceCommand(CLI::App& app)
          "It simulates the scenarios baseline and optimised, both with etcd's protocol and with "
          "the thesis' simpler model of a forwarded write. The table also shows what real etcd "
          "3.4.23 took on the same links."});
-    command->add_option("--source")->group(""); // of 0.1.0: accepted, ignored and hidden
     AddOutputOption(
         *command, "-o,--out", options->directory, "Directory for the results [results]", "DIR");
     AddForceOption(*command);

@@ -37,7 +37,6 @@ AddTrustCommand(CLI::App& app)
          "Compare the model with all measurements of real clusters",
          {{"", "etcdlab trust --output validation.md"}},
          "It prints the manual's page of validation data as Markdown, which takes a few minutes."});
-    command->add_option("--source")->group(""); // of 0.1.0: accepted, ignored and hidden
     AddOutputOption(*command,
                     "--output",
                     options->output,

@@ -351,4 +351,43 @@ ProcessFaults::FillDisk(const std::string&)
     Refuse();
 }
 
+std::vector<std::string>
+ProcessFaults::ApiServers() const
+{
+    Refuse();
+}
+
+void
+ProcessFaults::RestartApiServer(const std::string&,
+                                const std::vector<std::string>&,
+                                Duration,
+                                Answer)
+{
+    Refuse();
+}
+
+void
+ProcessFaults::InstallVersion(const std::string&, const std::string&)
+{
+    Refuse();
+}
+
+bool
+ProcessFaults::SaveSnapshot(const std::string&)
+{
+    Refuse();
+}
+
+void
+ProcessFaults::RestoreSnapshot(const std::vector<std::string>&, std::uint64_t, Answer)
+{
+    Refuse();
+}
+
+void
+ProcessFaults::ForceNewCluster(const std::string&, bool, Answer)
+{
+    Refuse();
+}
+
 } // namespace etcdlab::real

@@ -5,7 +5,7 @@
 #include "analysis/real/emulate/real-cluster.h"
 #include "analysis/results/run-course.h"
 #include "helper/link-faults.h"
-#include "model/fault/node-site.h"
+#include "model/fault/fault-type.h"
 
 #include <functional>
 #include <future>
@@ -29,7 +29,7 @@ struct FaultyProcess
  * The faults that reality allows: signals, etcdctl, and changes of links. Disks and clocks cannot be
  * made slow: see WhyNotEmulated. Everything is called by ns-3's thread; etcdctl runs beside it.
  */
-class ProcessFaults : public FaultSite, public NodeSite
+class ProcessFaults : public FaultSite
 {
   public:
     using NodeStopper = std::function<Undo(const std::string& node, bool withoutPower)>;
@@ -73,6 +73,17 @@ class ProcessFaults : public FaultSite, public NodeSite
     Undo SlowDisk(const std::string& member, double factor, Duration latency) override;
     Undo StickDisk(const std::string& member) override;
     Undo FillDisk(const std::string& member) override;
+    std::vector<std::string> ApiServers() const override;
+    void RestartApiServer(const std::string& node,
+                          const std::vector<std::string>& endpoints,
+                          Duration takes,
+                          Answer done) override;
+    void InstallVersion(const std::string& member, const std::string& version) override;
+    bool SaveSnapshot(const std::string& member) override;
+    void RestoreSnapshot(const std::vector<std::string>& members,
+                         std::uint64_t raise,
+                         Answer done) override;
+    void ForceNewCluster(const std::string& member, bool keepsFlag, Answer done) override;
 
   private:
     Undo HoldDown(const std::string& process);

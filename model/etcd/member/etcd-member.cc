@@ -254,12 +254,6 @@ EtcdMember::GetSentTo(const std::string& peer) const
     return m_peers->SentTo(MemberId(peer));
 }
 
-std::uint64_t
-EtcdMember::GetReceiveFailures() const
-{
-    return m_receiveFailures;
-}
-
 const SnapshotCounters&
 EtcdMember::GetSnapshotCounters() const
 {

@@ -159,8 +159,6 @@ class EtcdMember : public Application
     void Ask(const Request& request, std::function<void(const ServerResult&)> done);
     const GrpcServer& GetClientServer() const;
     const PeerCounters& GetSentTo(const std::string& peer) const;
-    /// Raft messages from others that were dropped because too many waited for the processor.
-    std::uint64_t GetReceiveFailures() const;
     const SnapshotCounters& GetSnapshotCounters() const;
 
     /// The leases that it has revoked as the leader, because they had expired.
@@ -363,7 +361,6 @@ class EtcdMember : public Application
     raft::SnapshotPtr m_beforeRestart;
 
     std::unique_ptr<PeerStages> m_peerStages;
-    std::uint64_t m_receiveFailures = 0;
     std::unique_ptr<PeerProbers> m_probers;
     GrpcServer m_grpc;
     std::unique_ptr<EtcdMetrics> m_metrics;

@@ -232,7 +232,6 @@ EtcdMember::Receive(const raft::Message& message)
     if (!m_peerStages->Receive(message))
     {
         NS_LOG_WARN(m_setup.name << ": dropped a message from " << NameOf(message.from));
-        ++m_receiveFailures;
     }
 }
 

@@ -227,17 +227,6 @@ Cluster::Node(const std::string& name)
     return *found->second;
 }
 
-std::vector<std::string>
-Cluster::NodeNames() const
-{
-    std::vector<std::string> names;
-    for (const auto& [name, node] : m_nodes)
-    {
-        names.push_back(name);
-    }
-    return names;
-}
-
 const PodPhaseRecord&
 Cluster::Phases() const
 {

@@ -68,7 +68,6 @@ class Cluster
 
     /// @throws std::out_of_range if there is no such node
     Kubelet& Node(const std::string& name);
-    std::vector<std::string> NodeNames() const;
 
     const PodPhaseRecord& Phases() const;
 

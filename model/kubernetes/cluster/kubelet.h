@@ -32,7 +32,6 @@ class Kubelet : private PodHost
         std::function<std::unique_ptr<ApiClient>(const std::string& component)> makeClient;
         const ProgramTable* programs = nullptr;
         Random random;
-        Informer* pods = nullptr; //!< not used: each kubelet watches its own
         const KubernetesVersion& version;
         std::string site = {};
     };
@@ -95,7 +94,7 @@ class Kubelet : private PodHost
     int m_number;
     int m_addresses = 0;
     std::optional<Duration> m_renewed; //!< when it last wrote its lease
-    std::set<std::string> m_images; //!< on the node; containers of one name have one image
+    std::set<std::string> m_images;    //!< on the node; containers of one name have one image
     std::unique_ptr<Process> m_process;
 };
 

@@ -34,7 +34,6 @@ struct BalancerContext
     /// A uniform number in [0, n), for policies that shuffle. If it is empty, they keep the
     /// endpoints' order.
     std::function<std::size_t(std::size_t n)> random;
-    std::string pinned = {}; //!< client.pinned_endpoint, for policies that declare no settings
 };
 
 /// An endpoint's answer to a balancer's question.
@@ -118,25 +117,6 @@ class Balancer
     }
 };
 
-struct BalancerRegistry : Registry<Balancer, const BalancerContext&>
-{
-    using Registry::Add;
-
-    /// A policy that declares no settings may be given `pinned_endpoint`, as in 0.1.0.
-    template <class Maker>
-    static bool Add(const char* name, std::string summary, Maker make)
-    {
-        const Knob knob{
-            .help = "The member that receives all requests. If empty, the first endpoint is used",
-            .kind = "member"};
-        return Add(name,
-                   std::move(summary),
-                   {{"pinned_endpoint", "", knob, Setting::Presence::OPTIONAL}},
-                   [make](BalancerContext context, const Settings& own) {
-                       context.pinned = own.Find<std::string>("pinned_endpoint").value_or("");
-                       return make(context);
-                   });
-    }
-};
+using BalancerRegistry = Registry<Balancer, const BalancerContext&>;
 
 } // namespace etcdlab

@@ -37,12 +37,6 @@ WanChannel::SetDelay(std::size_t direction, Time delay)
     SetAttribute("Delay", TimeValue(m_base));
 }
 
-Time
-WanChannel::GetDirectionDelay(std::size_t direction) const
-{
-    return m_directions.at(direction).delay;
-}
-
 void
 WanChannel::SetJitter(std::size_t direction, Time jitter)
 {

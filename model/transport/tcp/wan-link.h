@@ -44,7 +44,6 @@ class WanChannel : public ns3::PointToPointChannel
 
     /// One-way delay of a direction, from the next packet on.
     void SetDelay(std::size_t direction, ns3::Time delay);
-    ns3::Time GetDirectionDelay(std::size_t direction) const;
 
     /// Extra delay of each packet, uniform in [0, jitter].
     void SetJitter(std::size_t direction, ns3::Time jitter);

@@ -32,7 +32,7 @@ TEST(ApiOutages, AGapBetweenSuccessesIsUnavailability)
     const auto probes = Probes([](Duration start, int) {
         return std::pair<Duration, int>(start >= 10s && start < 14s ? 14s - start : 10ms, 404);
     });
-    const auto outages = FindApiOutages(probes, {0s, 30s});
+    const auto outages = FindApiOutages(probes, {0s, 30s}, DEFAULT_DEADLINE);
     EXPECT_EQ(outages.unavailable, (std::vector<Window>{{9760ms, 14s}}));
     EXPECT_EQ(outages.degraded, outages.unavailable);
 }
@@ -43,7 +43,7 @@ TEST(ApiOutages, OneFailedServerOfThreeOnlyDegradesTheApi)
         const bool fails = start >= 9s && start <= 18s && number % 3 == 0;
         return std::pair<Duration, int>(10ms, fails ? 500 : 404);
     });
-    const auto outages = FindApiOutages(probes, {0s, 30s});
+    const auto outages = FindApiOutages(probes, {0s, 30s}, DEFAULT_DEADLINE);
     EXPECT_TRUE(outages.unavailable.empty());
     EXPECT_EQ(outages.degraded, (std::vector<Window>{{9s, 18250ms}}));
 }
@@ -51,7 +51,7 @@ TEST(ApiOutages, OneFailedServerOfThreeOnlyDegradesTheApi)
 TEST(ApiOutages, ASteadilySlowApiIsAvailableWithinALongerDeadline)
 {
     const auto probes = Probes([](auto...) { return std::pair<Duration, int>(2s, 404); });
-    EXPECT_FALSE(FindApiOutages(probes, {0s, 30s}).degraded.empty());
+    EXPECT_FALSE(FindApiOutages(probes, {0s, 30s}, DEFAULT_DEADLINE).degraded.empty());
     EXPECT_TRUE(FindApiOutages(probes, {0s, 30s}, 3s).degraded.empty());
 }
 
@@ -61,7 +61,8 @@ TEST(ApiOutages, ASlowdownDoesNotRaiseTheThreshold)
         FindApiOutages(Probes([](Duration start, int) {
                            return std::pair<Duration, int>(start < 5s ? 10ms : 1100ms, 404);
                        }),
-                       {0s, 30s});
+                       {0s, 30s},
+                       DEFAULT_DEADLINE);
     EXPECT_EQ(outages.threshold, 1s);
     ASSERT_EQ(outages.degraded.size(), 1U);
     EXPECT_EQ(outages.degraded[0].end, 30s);
@@ -71,7 +72,8 @@ TEST(ApiOutages, AnOutageLastsToTheEndAlthoughTheLastProbesAreStillInFlight)
 {
     auto probes = Probes([](auto...) { return std::pair<Duration, int>(10ms, 404); });
     probes.resize(100);
-    EXPECT_EQ(FindApiOutages(probes, {0s, 30s}).unavailable, (std::vector<Window>{{24760ms, 30s}}));
+    EXPECT_EQ(FindApiOutages(probes, {0s, 30s}, DEFAULT_DEADLINE).unavailable,
+              (std::vector<Window>{{24760ms, 30s}}));
 }
 
 TEST(LeaseGaps, LastFromTheEndOfATermUntilTheNextHolderHasListed)

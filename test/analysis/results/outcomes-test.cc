@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Outcomes of runs, worked out by hand.
 #include "analysis/results/outcomes.h"
+#include "analysis/results/request-gaps.h"
 
 #include <gtest/gtest.h>
 
@@ -39,25 +40,25 @@ TEST(Unavailability, LastsFromTheFirstWhoWaitedToTheNextAnswer)
                                           Row(20ms, 1020ms, "etcdserver: request timed out"),
                                           Row(30ms, 1530ms),
                                           Row(1540ms, 1545ms)};
-    const auto found = FindUnavailability(rows, Any);
+    const auto found = FindGaps(rows, Any, DEFAULT_DEADLINE);
     EXPECT_EQ(found.threshold, 1s);
     EXPECT_EQ(found.windows, (std::vector<Window>{{20ms, 1530ms}}));
     EXPECT_TRUE(found.recovered && !found.lowerBound);
-    EXPECT_EQ(FindOutages(rows, Any, {}, {}), found);
 }
 
 TEST(Unavailability, IsLongerThanTheDeadline)
 {
     std::vector<RequestRecord> rows{Row(0ms, 200ms), Row(200ms, 1200ms)};
-    EXPECT_TRUE(FindUnavailability(rows, Any).windows.empty());
+    EXPECT_TRUE(FindGaps(rows, Any, DEFAULT_DEADLINE).windows.empty());
     rows.back().end += 1ms;
-    EXPECT_EQ(FindUnavailability(rows, Any).windows, (std::vector<Window>{{200ms, 1201ms}}));
+    EXPECT_EQ(FindGaps(rows, Any, DEFAULT_DEADLINE).windows,
+              (std::vector<Window>{{200ms, 1201ms}}));
 }
 
 TEST(Unavailability, IsNotAPauseInWhichNobodyAsked)
 {
     const std::vector<RequestRecord> rows{Row(0ms, 5ms), Row(3s, 3005ms), Row(6s, 6005ms)};
-    EXPECT_TRUE(FindUnavailability(rows, Any).windows.empty());
+    EXPECT_TRUE(FindGaps(rows, Any, DEFAULT_DEADLINE).windows.empty());
 }
 
 TEST(Unavailability, IsNotAConnectionThatHangsWhileOthersServe)
@@ -72,7 +73,7 @@ TEST(Unavailability, IsNotAConnectionThatHangsWhileOthersServe)
             const bool hangs = i < 30 && i % 3 >= 3 - hanging;
             rows.push_back(hangs ? Row(start, start + 7s, "timeout") : Row(start, start + 5ms));
         }
-        return FindUnavailability(rows, Any).windows;
+        return FindGaps(rows, Any, DEFAULT_DEADLINE).windows;
     };
     EXPECT_TRUE(outages(2).empty());
     EXPECT_EQ(outages(3), (std::vector<Window>{{0ms, 6005ms}}));
@@ -82,7 +83,7 @@ TEST(Unavailability, IsALowerBoundIfNothingSucceededAgain)
 {
     const std::vector<RequestRecord> rows{
         Row(0ms, 2ms), Row(5ms, 7005ms, "timeout"), Row(7005ms, 14005ms, "timeout")};
-    const auto found = FindUnavailability(rows, Any);
+    const auto found = FindGaps(rows, Any, DEFAULT_DEADLINE);
     EXPECT_EQ(found.windows, (std::vector<Window>{{5ms, 14005ms}}));
     EXPECT_TRUE(found.lowerBound);
 }
@@ -93,13 +94,15 @@ TEST(Unavailability, OfWritesDoesNotEndWithARead)
                                           Row(5ms, 1605ms, "timeout"),
                                           Row(800ms, 801ms, "ok", "serializable_range"),
                                           Row(1610ms, 1612ms)};
-    EXPECT_EQ(FindUnavailability(rows, IsWrite).windows, (std::vector<Window>{{5ms, 1612ms}}));
-    EXPECT_TRUE(FindUnavailability(rows, Any).windows.empty()) << "the read was answered at once";
+    EXPECT_EQ(FindGaps(rows, IsWrite, DEFAULT_DEADLINE).windows,
+              (std::vector<Window>{{5ms, 1612ms}}));
+    EXPECT_TRUE(FindGaps(rows, Any, DEFAULT_DEADLINE).windows.empty())
+        << "the read was answered at once";
 }
 
 TEST(Unavailability, OfNoRequestsIsNone)
 {
-    EXPECT_TRUE(FindUnavailability({}, Any).windows.empty());
+    EXPECT_TRUE(FindGaps({}, Any, DEFAULT_DEADLINE).windows.empty());
 }
 
 TEST(Silences, AreTheLongestTimesBetweenAClientsAnswers)

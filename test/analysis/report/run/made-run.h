@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/report/run/reported-run.h"
+#include "analysis/results/request-gaps.h"
 
 #include <functional>
 
@@ -42,7 +43,7 @@ struct MadeRun : RunResult
             requests[i].end = requests[i].start + wait;
             requests[i].outcome = "etcdserver: request timed out";
         }
-        facts.outcomes->writes = FindUnavailability(requests, IsWrite);
+        facts.outcomes->writes = FindGaps(requests, IsWrite, DEFAULT_DEADLINE);
         return *this;
     }
 

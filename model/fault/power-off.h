@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What faults can do to the processes of a node other than its member and its proxy.
+// The loss of power, which happens to single nodes and to whole sites.
 #pragma once
 
 #include "model/fault/fault-type.h"
@@ -9,17 +9,6 @@
 
 namespace etcdlab
 {
-
-/// A FaultSite may be one, too.
-class NodeSite
-{
-  public:
-    virtual ~NodeSite() = default;
-
-    /// Stop the node's API server, scheduler, controller manager or kubelets, if it has any.
-    /// @param withoutPower whether the node then drops connections silently instead of refusing them
-    virtual Undo StopNode(const std::string& node, bool withoutPower) = 0;
-};
 
 /// Cut the links of these nodes, so that no peer learns of what follows, and kill their processes.
 /// @param network further ends of links that go down, such as the name of the nodes' site
