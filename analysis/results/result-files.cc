@@ -18,7 +18,7 @@ constexpr const char* SCENARIO_FILE = "scenario.json";
 
 /// People edit scenarios, so this file has the checksum of the one that the run wrote. It has no
 /// digits if the run wrote none.
-constexpr const char* SCENARIO_CHECKSUM_FILE = ".scenario.crc32";
+constexpr const char* SCENARIO_CHECKSUM_FILE = "scenario.json.crc32";
 
 const OutputKind RUN_SUMMARY = BeginsWith(R"(\{\n  "scenario": ".*\n  "version": ")");
 

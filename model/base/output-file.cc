@@ -178,7 +178,7 @@ CheckOutputs(const std::vector<OutputFile>& files)
 void
 WriteOutputs(const std::vector<OutputFile>& files)
 {
-    const DeferredSignals deferred({SIGINT, SIGTERM, SIGHUP});
+    const DeferredSignals deferred({SIGINT, SIGTERM, SIGHUP, SIGXFSZ});
     std::list<PendingFile> pending; // in reverse order
     for (const auto& file : files)
     {

@@ -95,7 +95,7 @@ TEST_F(PlacesOfResults, ARunReplacesAllOfAnEarlierOneAndNothingElse)
     ASSERT_EQ(Run("run lan -o lan" + m_small).code, 0)
         << "the directory does not hide the scenario";
     EXPECT_EQ(In("lan"),
-              (Names{".scenario.crc32",
+              (Names{"scenario.json.crc32",
                      "lines.csv",
                      "members.csv",
                      "notes",
@@ -186,8 +186,8 @@ TEST_F(PlacesOfResults, RepeatingAnInterruptedLabStartCompletesIt)
 {
     Write("names", "Ada\nBob\nEve\n");
     const std::string command = "lab start 1 class --names names";
-    StartAfter("trap '' XFSZ; ulimit -f 2;"); // Some of the files have more than 2 KiB.
-    EXPECT_EQ(Run(command).code, 1);
+    StartAfter("ulimit -f 2;"); // Some of the files have more than 2 KiB.
+    EXPECT_EQ(Run(command).code, 128 + SIGXFSZ);
     EXPECT_EQ(In("class/Ada"), Names());
 
     m_program = ETCDLAB_PROGRAM;

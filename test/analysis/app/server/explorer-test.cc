@@ -136,7 +136,7 @@ TEST(Explorer, ResultsAreTheFilesOfARun)
     const auto directory = std::filesystem::path(testing::TempDir()) / "explorer-results";
     std::filesystem::remove_all(directory);
     SaveRun(directory, scenario, RunScenario(scenario, {.samples = true}));
-    std::filesystem::remove(directory / ".scenario.crc32");
+    std::filesystem::remove(directory / "scenario.json.crc32");
     std::set<std::string> names;
     for (const auto& entry : std::filesystem::directory_iterator(directory))
     {
