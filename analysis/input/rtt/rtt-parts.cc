@@ -27,7 +27,7 @@ HasTime(const TableRow& row)
 }
 
 std::ptrdiff_t
-FilledCells(const TableRow& row)
+CountFilledCells(const TableRow& row)
 {
     return std::count_if(
         row.cells.begin(), row.cells.end(), [](const auto& cell) { return !IsMissing(cell); });
@@ -78,7 +78,7 @@ IsTextWithNumbers(const TableRow& header, const TableRow& row, const NameCounts&
         return false;
     }
     // "Samples,100" above the first table, or "Measured in May, 2026"
-    const bool isSetting = header.cells.empty() && FilledCells(row) == 2;
+    const bool isSetting = header.cells.empty() && CountFilledCells(row) == 2;
     const auto isWordOrYear = [](const auto& cell) { return !IsTime(cell) || IsYear(cell); };
     const bool isDated = first.find(' ') != first.npos && row.cells.size() != header.cells.size() &&
                          std::ranges::all_of(row.cells, isWordOrYear);
@@ -111,7 +111,7 @@ BelongsTo(const TableRow& header, const TableRow& above, const TableRow& row)
     {
         return true;
     }
-    return (row.cells.size() > 1 && (FilledCells(row) == 1 || LacksTime(row, above))) ||
+    return (row.cells.size() > 1 && (CountFilledCells(row) == 1 || LacksTime(row, above))) ||
            (!row.cells[0].empty() &&
             std::find(header.cells.begin() + 1, header.cells.end(), row.cells[0]) !=
                 header.cells.end());
@@ -127,7 +127,7 @@ IsPaddedText(const TableRow& header, const TableRow& above, const TableRow& row)
     {
         return false;
     }
-    if (FilledCells(row) == 1 &&
+    if (CountFilledCells(row) == 1 &&
         (!ColumnsOfPairs(header).empty() || IsOtherQuantity(*text) || IsSummary(*text)))
     {
         return true;
@@ -324,7 +324,7 @@ ContinuesTable(const TableRow& header,
             return IsRepeated(cell, counts);
         });
     return isInTable && row.line == above.line + 1 && row.cells.size() == above.cells.size() &&
-           FilledCells(row) > 1 && !beginsTable;
+           CountFilledCells(row) > 1 && !beginsTable;
 }
 
 /// Find the column with the sites' names: it has those that the header has, too. If there is none, each
@@ -420,7 +420,7 @@ SortRows(const std::vector<TableRow>& rows)
             parts.back().rows.push_back(row);
         }
         else if (!isText &&
-                 (FilledCells(row) > 1 || (row.cells.size() == 2 && row.cells[0].empty())))
+                 (CountFilledCells(row) > 1 || (row.cells.size() == 2 && row.cells[0].empty())))
         {
             replaceHeader(row);
         }

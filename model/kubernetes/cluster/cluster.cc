@@ -123,8 +123,7 @@ Cluster::Cluster(ClusterConfig config, MakeClientAt makeClient, Random random)
         const auto connect = [this, place = site](const std::string& component) {
             return m_makeClient(component, place);
         };
-        m_sites.push_back(
-            {m_config.kubelet, connect, &m_programs, m_random, nullptr, m_version, site});
+        m_sites.push_back({m_config.kubelet, connect, &m_programs, m_random, m_version, site});
         for (std::uint64_t i = 0; i < workers; ++i)
         {
             const int number = static_cast<int>(m_nodes.size()) + 1;
