@@ -153,6 +153,7 @@ list(TRANSFORM ETCDLAB_LIBRARY_PARTS REPLACE ".+" "$<TARGET_OBJECTS:\\0>" OUTPUT
 add_library(etcdlab-library STATIC ${objects})
 set_target_properties(etcdlab-library PROPERTIES OUTPUT_NAME etcdlab)
 include(helper/cmake/library-target.cmake)
+# helper/ is on the include path for ns3/etcdlab-module.h.
 etcdlab_library_target(etcdlab-library "${PROJECT_SOURCE_DIR};${PROJECT_SOURCE_DIR}/helper" "${ETCDLAB_DEFINITIONS}"
                        ${PROJECT_SOURCE_DIR}/scenarios)
 if(NOT ETCDLAB_MAIN)

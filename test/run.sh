@@ -83,7 +83,7 @@ part_mutants() { # the random scenarios catch each deliberately broken protocol
     build mutants
     run mutants
 }
-part_packaging() { # pip and a notebook, the container image, FetchContent, the C++ of older manuals; the committed web app is up to date
+part_packaging() { # pip and a notebook, the container image, FetchContent, the C++ of the released manual; the committed web app is up to date
     setup --notebook --wheel --image-tests
     build etcdlab
     run packaging

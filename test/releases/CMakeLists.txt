@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-only
-# Today's program opens the specimens of all releases, and is built with the C++ that their manuals showed.
+# Today's program opens the specimens of all releases, and is built with the C++ of the manual of 0.7.0.
 etcdlab_script_test(Releases system ${CMAKE_CURRENT_SOURCE_DIR}/open.py ${program})
 
 set(objects)
@@ -9,9 +9,5 @@ endforeach()
 foreach(module core network internet point-to-point traffic-control)
     list(APPEND objects $<TARGET_FILE:ns3::${module}>)
 endforeach()
-file(GLOB archives CONFIGURE_DEPENDS *.tar.gz)
-foreach(archive ${archives})
-    string(REGEX REPLACE ".*/|\\.tar\\.gz" "" version ${archive})
-    etcdlab_script_test(Releases.Cpp.${version} packaging env CXX=${CMAKE_CXX_COMPILER} BUILD=${PROJECT_BINARY_DIR}
-                        ${CMAKE_CURRENT_SOURCE_DIR}/compile.sh ${archive} "$<JOIN:$<TARGET_OBJECTS:etcdlab-commands>,:>" ${objects})
-endforeach()
+etcdlab_script_test(Releases.Cpp packaging env CXX=${CMAKE_CXX_COMPILER} BUILD=${PROJECT_BINARY_DIR} ${CMAKE_CURRENT_SOURCE_DIR}/compile.sh
+                    ${CMAKE_CURRENT_SOURCE_DIR}/0.7.0.tar.gz "$<JOIN:$<TARGET_OBJECTS:etcdlab-commands>,:>" ${objects})

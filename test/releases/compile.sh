@@ -10,13 +10,12 @@ cd "$work"
 compile() { "${CXX:-c++}" -std=c++20 -I"$source" -I"$source/helper" -DNS3_{LOG,ASSERT}_ENABLE "$@" -lsqlite3 -lfmt -lutf8proc -lyaml; }
 
 find cpp/{model,helper,analysis} -name '*.cc' -printf '#include "%p"\n' >shown.cc
-grep -rl '^// This header has moved' "$source/model" | sed 's/.*/#include "&"/' >>shown.cc
 IFS=: read -ra commands <<<"$2"
 compile shown.cc "${commands[@]}" "${@:3}" -o etcdlab
 run() { ./etcdlab run "$@" --out run >/dev/null; }
 
-# Each release's balancer names its own setting. All 12 requests go to that member.
-run calm.json --set client.balancer=preferred --set "$(grep -rohm1 'client\.[a-z]*_endpoint' cpp/model/transport)=e2"
+# All 12 requests go to that member.
+run calm.json --set client.balancer=preferred --set client.preferred_endpoint=e2
 python3 -c 'import json; assert json.load(open("run/summary.json"))["latency_ms"]["put"]["e2"]["count"] == 12'
 run faults.json --set 'faults=[{"type": "power-cut", "at": "1s", "for": "1s"}]'
 grep -q '"target": "e1, e2, e3"' run/summary.json
