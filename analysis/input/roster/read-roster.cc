@@ -149,7 +149,7 @@ IsNoStudent(const TableRow& row)
            });
 }
 
-/// Whether a row has only a label such as "Total", and numbers. With any other word, it may be a
+/// Whether a row has only a label such as "Total" or "Total: 2", and numbers. With any other word, it may be a
 /// student of that name.
 bool
 IsTotal(const TableRow& row)
@@ -161,7 +161,7 @@ IsTotal(const TableRow& row)
     return words.size() == 1 &&
            Contains(
                {"total", "totals", "grand total", "average", "gesamt", "summe", "totale", "totaal"},
-               NameKey(words[0].substr(0, words[0].find_last_not_of(": ") + 1)));
+               NameKey(words[0].substr(0, words[0].find_last_not_of(": 0123456789") + 1)));
 }
 
 /// @param columns empty: all

@@ -221,6 +221,32 @@ RequireNoNotes(const fs::path& file, const Roster& roster)
     }
 }
 
+/// A heading such as "Waitlist" follows a blank line, and is unlike the names of the others.
+void
+RequireNoSections(const fs::path& file, const Roster& roster, const std::vector<TableRow>& lines)
+{
+    const auto& students = roster.students;
+    const auto isLikeHeading = [](const Student& student) {
+        return student.ids.empty() && (IsOneWord(student) || HasHeadingWord(student.row));
+    };
+    if (2 * std::ranges::count_if(students, isLikeHeading) > std::ssize(students))
+    {
+        return;
+    }
+    for (auto student = students.begin() + 1; student != students.end(); ++student)
+    {
+        const auto above = std::ranges::find(lines, student->row.line - 1, &TableRow::line);
+        if (above == lines.end() && isLikeHeading(*student))
+        {
+            RefuseRosterLine(
+                file,
+                student->row,
+                "a student like the others",
+                "put \"#\" before a heading, or remove the blank line above a student");
+        }
+    }
+}
+
 } // namespace
 
 void
@@ -273,6 +299,7 @@ RequireOnlyStudents(const fs::path& file, const Roster& roster, const std::vecto
         RequireOneTable(file, roster);
     }
     RequireNoNotes(file, roster);
+    RequireNoSections(file, roster, lines);
 }
 
 void

@@ -87,6 +87,21 @@ TEST_F(RosterFile, RefusesNotesAndOtherTables)
     EXPECT_EQ(Students("Name,Term\nAda,202610\nBen,202610\n"), "line 3");
 }
 
+TEST_F(RosterFile, RefusesTheHeadingOfASection)
+{
+    EXPECT_EQ(Students("Name\nAda Lovelace\nAlan Turing\n\nWaitlist\nGrace Hopper\n"), "line 5");
+    EXPECT_EQ(Students("Jan Roth\nEva Kern\n\nWaiting list\n\nTim Haas\n"), "line 4");
+    EXPECT_EQ(Students("Name\nJan Roth\n\n# Waitlist\nSukarno\nEva Kern\n"),
+              "Jan Roth|Sukarno|Eva Kern|");
+    EXPECT_EQ(Students("Ada\nBen\n\nCem\n"), "Ada|Ben|Cem|");
+}
+
+TEST_F(RosterFile, SkipsAFinalTotal)
+{
+    EXPECT_EQ(Students("Last name,First name,ID\nOkri,Ben,100234\nTotal: 1,,\n"), "Okri Ben|");
+    EXPECT_EQ(Students("Jan Roth\nEva Kern\n\nGesamt 2\n"), "Jan Roth|Eva Kern|");
+}
+
 TEST_F(RosterFile, AcceptsWhatTheMessagesAskFor)
 {
     EXPECT_EQ(Students("# CS 451 Fall 2026\n\nStudent One\nStudent Two\n"),
