@@ -5,6 +5,7 @@
 #include "model/base/contains.h"
 #include "model/base/cpu-profile.h"
 #include "model/base/json-text.h"
+#include "model/base/table-numbers.h"
 #include "model/storage/disk-profile.h"
 
 #include <algorithm>
@@ -218,6 +219,11 @@ LeafReader::Read(const json& j, const std::string& at, std::uint64_t& value, con
     const auto tooLarge = [&] {
         document.Fail(at, Mismatch("at most " + LargestCount(knob), Found(j)));
     };
+    const auto typed = j.is_string() ? Text(j) : document.PlaceOf(at).raw.value_or("");
+    if (MaySeparateThousands(typed))
+    {
+        document.Fail(at, "expected a whole number, " + FoundForNumber(typed));
+    }
     if (!knob.unit.empty())
     {
         const auto expected =

@@ -155,6 +155,8 @@ TEST(Yaml, ErrorsNameTheLine)
         {"member:\n  heartbeat_interval: 100\n", "3: /member/heartbeat_interval: 100 has no unit"},
         {"topology:\n  members:\n  - a\n  - a\n", "5: /topology/members/1: "},
         {"seed: \"1\"\n", R"(2: /seed: expected a whole number of at least 0, found "1")"},
+        {"workload: {count: 1.000}\n", R"(2: /workload/count: expected a whole number, found "1.000": write it without)"},
+        {"links: {e1-e2: {queue: 20.000p}}\n", R"(2: /links/e1-e2/queue: expected a whole number, found "20.000p")"},
         {"workload: {put: .inf}\n", R"(2: /workload/put: expected a number, found ".inf")"},
         {"workload: {put: 1e999}\n", R"(2: /workload/put: expected a number, found "1e999")"},
         {"---\nseed: 1\n", "2: a second YAML document begins here"},
