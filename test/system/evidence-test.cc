@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <ctime>
 #include <regex>
 
 namespace etcdlab
@@ -157,6 +158,26 @@ TEST_F(ImportEvidence, NamesAMemberThatKeepsLosingTheLeader)
            {"The cluster kept its leader in 2 h, but pi alone lost the leader 23 times.",
             "a problem of its own",
             "Elections by the metrics, 23 on pi alone Read"});
+}
+
+TEST_F(ImportEvidence, SaysThatOnlyOneCounterCoversThePeriod)
+{
+    const auto write = [this](const std::string& member, int seen, int uptime) {
+        const auto start = std::time(nullptr) - uptime;
+        Write(member + ".txt",
+              "etcd_server_leader_changes_seen_total " + std::to_string(seen) +
+                  "\nprocess_start_time_seconds " + std::to_string(start) + "\n");
+    };
+    write("a", 40, 86'400);
+    write("b", 1, 3600);
+    write("c", 1, 3000);
+    const std::string sentence = "covers the whole period, so it is equally possible that";
+    Expect("a.txt b.txt c.txt", {"", "39 in the cluster", "counter of a " + sentence + " a alone"});
+    write("a", 2, 600);
+    write("c", 9, 40'000);
+    Expect("a.txt b.txt c.txt", {"", "8 in the cluster", "counter of c " + sentence + " c alone"});
+    write("b", 9, 40'000);
+    EXPECT_EQ(Run("import --force a.txt b.txt c.txt").out.find("equally"), std::string::npos);
 }
 
 TEST_F(ImportEvidence, TestsMeasuredLossAgainstTheModel)

@@ -114,6 +114,12 @@ CountLeaderChanges(const std::vector<ClusterEvidence::Member>& members)
     const double changes = ChangesOfCluster(longest);
 
     CountedLeaderChanges counted{changes, seconds};
+    const auto reachesCount = [changes](const auto& each) { return each.changes >= changes; };
+    if (counters.size() > 1 && longest.size() == 1 &&
+        std::ranges::count_if(counters, reachesCount) == 1)
+    {
+        counted.unconfirmed = longest.front().member;
+    }
     for (const auto& counter : counters)
     {
         if (counter.changes > changes)

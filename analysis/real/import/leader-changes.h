@@ -20,6 +20,8 @@ struct CountedLeaderChanges
     std::optional<double> ofCluster = {}; //!< Unset if no member has the counter.
     double seconds = 0;                   //!< That the counters cover; 0: unknown.
     std::vector<Surplus> surpluses = {};
+    /// The member whose counter alone covers the period, if no other one confirms its count.
+    std::string unconfirmed = {};
 
     /// Whether any member has a problem of its own.
     bool HasOwnProblem() const;

@@ -90,6 +90,13 @@ class ElectionWords
             break;
         }
         AddSurpluses();
+        if (const auto& member = m_found.counted.unconfirmed;
+            !member.empty() && m_found.logged.won.empty())
+        {
+            m_text.Add(fmt::format("Only the counter of {0} covers the whole period, so it is "
+                                   "equally possible that {0} alone lost the leader.",
+                                   member));
+        }
         const auto inLogs =
             static_cast<double>(m_found.logged.won.size() + m_found.logged.failed.size());
         if (!m_found.logged.won.empty() && !m_found.logged.failed.empty())
