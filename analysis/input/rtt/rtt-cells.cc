@@ -10,6 +10,7 @@
 #include "model/base/unit-words.h"
 
 #include <algorithm>
+#include <cctype>
 #include <cmath>
 #include <map>
 #include <stdexcept>
@@ -22,12 +23,32 @@ namespace
 
 using namespace std::chrono_literals;
 
+/// The names of SI units differ little between languages: "Mikrosekunden", "milisegundos", "micros".
+std::optional<Duration>
+UnitOfSiName(const std::string& word)
+{
+    static const std::vector<std::pair<RegularExpression, Duration>> names = {
+        {RegularExpression("se[ckg][ou]nd(e[nrs]|os|i|y)"), 1s},
+        {RegularExpression("mill?i(s|s?se[ckg][ou]nd.*)"), 1ms},
+        {RegularExpression("mi[ck]ro(s|s?se[ckg][ou]nd.*)"), 1us},
+        {RegularExpression("nano(s|s?se[ckg][ou]nd.*)"), 1ns}};
+    constexpr std::size_t MAX_LENGTH = 20;
+    for (const auto& [name, unit] : names)
+    {
+        if (word.size() <= MAX_LENGTH && name.Match(AsciiLower(word)))
+        {
+            return unit;
+        }
+    }
+    return std::nullopt;
+}
+
 /// In a table of RTTs, "min" is the minimum, and "m" a length.
 std::optional<Duration>
 RttUnitOf(const std::string& word)
 {
     const Duration unit(std::llround(TimeUnitOf(word).value_or(0)));
-    return unit > 0s && unit <= 1s ? std::optional(unit) : std::nullopt;
+    return unit > 0s && unit <= 1s ? std::optional(unit) : UnitOfSiName(word);
 }
 
 bool
@@ -83,13 +104,85 @@ SplitTime(const std::string& cell)
                                            : std::nullopt;
 }
 
-/// Whether a number's last comma or point can only begin decimals. That of "1,234" may not.
 bool
-HasSureDecimals(const std::string& number)
+IsAboutTimes(const std::string& text)
 {
-    const auto mark = number.find_last_of(".,");
-    const bool thousands = number.size() - mark == 4 && mark <= 3 && number.front() != '0';
-    return mark != number.npos && (!thousands || number.find_first_of(".,") != mark);
+    // "latency" begins alike in many languages.
+    return AsciiLower(text).find("laten") != text.npos || HasWordOf(text,
+                                                                    {"rtt",
+                                                                     "rtts",
+                                                                     "ping",
+                                                                     "delay",
+                                                                     "trip",
+                                                                     "time",
+                                                                     "times",
+                                                                     "duration",
+                                                                     "values",
+                                                                     "unit",
+                                                                     "units",
+                                                                     "avg",
+                                                                     "mean",
+                                                                     "median"});
+}
+
+/// "avgRttUs" becomes "avg_Rtt_Us", and "RTTus" becomes "RTT_us".
+std::string
+SnakeCase(const std::string& name)
+{
+    std::string snake;
+    unsigned char previous = 0;
+    for (const unsigned char c : name)
+    {
+        const bool followsRtt =
+            c != 's' && std::isalpha(c) != 0 && snake.size() == 3 && AsciiLower(snake) == "rtt";
+        if (followsRtt || (std::isupper(c) != 0 && std::islower(previous) != 0))
+        {
+            snake += '_';
+        }
+        snake += static_cast<char>(c);
+        previous = c;
+    }
+    return snake;
+}
+
+std::optional<Duration>
+UnitAmongWords(const std::string& heading)
+{
+    const auto name = NameKey(heading);
+    const bool namesCountry = Contains(HeadingWords(heading), "US") && !heading.ends_with("_US");
+    const auto words = HeadingWords(name);
+    const bool isAboutTimes = IsAboutTimes(name);
+    for (std::size_t i = words.size(); i-- > 0;)
+    {
+        const auto& word = words[i];
+        const auto has = [&](const char* before, const char* after) {
+            return name.find(before + word + after) != name.npos;
+        };
+        const auto previous = i > 0 ? words[i - 1] : "";
+        const bool isAmount = // "every 10 seconds"
+            IsPlainDecimal(previous) && name.find(previous + " " + word) != name.npos;
+        const bool isLong = word.size() > 2;
+        const bool hasPrefixApart = isLong && RttUnitOf(previous + word); // "micro seconds"
+        const auto unit = RttUnitOf(hasPrefixApart ? previous + word : word);
+        if (!unit || word == "second" || isAmount || (word == "us" && namesCountry))
+        {
+            continue;
+        }
+        // "us" in "latency from us-east" is none, and neither is "s" in "site(s)".
+        const bool isLast = i + 1 == words.size();
+        const bool isMarked = isLong || isLast || has("(", ")") || has("[", "]") || has(" ", ")") ||
+                              has("in ", " ") || has("in ", ",") || has(", ", ",");
+        // "Alle Zeiten in µs", but not "Deploy in seconds" or "Contact us".
+        const bool isFraction =
+            *unit < 1s && ((isLong && isLast) || (previous == "in" && (isLong || isLast)));
+        const bool standsApart =
+            words.size() == 1 || name.ends_with("_" + word) || has(" (", ")") || has(" [", "]");
+        if (isAboutTimes ? isMarked : isFraction || standsApart)
+        {
+            return unit;
+        }
+    }
+    return std::nullopt;
 }
 
 } // namespace
@@ -169,53 +262,14 @@ HeadingHas(const std::string& heading, const std::string& word)
 std::optional<Duration>
 UnitIn(const std::string& heading)
 {
-    const auto name = NameKey(heading);
-    const bool namesCountry = Contains(HeadingWords(heading), "US") && !heading.ends_with("_US");
-    const auto words = HeadingWords(name);
-    const bool isAboutTimes = HasWordOf(name,
-                                        {"rtt",
-                                         "rtts",
-                                         "latency",
-                                         "latencies",
-                                         "ping",
-                                         "delay",
-                                         "trip",
-                                         "time",
-                                         "times",
-                                         "values",
-                                         "unit",
-                                         "units",
-                                         "avg",
-                                         "mean",
-                                         "median"});
-    for (std::size_t i = words.size(); i-- > 0;)
+    if (const auto unit = UnitAmongWords(heading))
     {
-        const auto& word = words[i];
-        const auto has = [&](const char* before, const char* after) {
-            return name.find(before + word + after) != name.npos;
-        };
-        // "us" in "latency from us-east" is none, and neither is "s" in "site(s)".
-        const bool isMarked = word.size() > 2 || has("(", ")") || has("[", "]") || has(" ", ")") ||
-                              has("in ", " ") || i + 1 == words.size();
-        const auto previous = i > 0 ? words[i - 1] : "";
-        const bool isAmount = // "every 10 seconds"
-            IsPlainDecimal(previous) && name.find(previous + " " + word) != name.npos;
-        const auto unit = RttUnitOf(word);
-        if (!unit || word == "second" || isAmount || (word == "us" && namesCountry))
-        {
-            continue;
-        }
-        // "Alle Zeiten in µs", but not "Deploy in seconds" or "Contact us".
-        const bool endsText =
-            i + 1 == words.size() && *unit < 1s && (word.size() > 2 || previous == "in");
-        const bool standsApart =
-            words.size() == 1 || name.ends_with("_" + word) || has(" (", ")") || has(" [", "]");
-        if (isAboutTimes ? isMarked : endsText || standsApart)
-        {
-            return unit;
-        }
+        return unit;
     }
-    return std::nullopt;
+    // "rttUs" has a unit, but "EastUS" and "Latency from EastUS" have none.
+    const auto name = SnakeCase(heading);
+    const bool isNameOfTimes = name != heading && name.find(' ') == name.npos && IsAboutTimes(name);
+    return isNameOfTimes ? UnitAmongWords(name) : std::nullopt;
 }
 
 bool
@@ -287,24 +341,8 @@ RttCellError(const std::string& label,
                       fmt::format("column {}: {}", column + 1, message));
 }
 
-RttCells::RttCells(const std::vector<TableRow>& rows)
-{
-    for (const auto& row : rows)
-    {
-        for (const auto& cell : row.cells)
-        {
-            const auto text = SplitTime(cell);
-            if (text && HasSureDecimals(text->number))
-            {
-                const bool comma = text->number[text->number.find_last_of(".,")] == ',';
-                (comma ? m_commas : m_points) = true;
-            }
-        }
-    }
-}
-
 Duration
-RttCells::Read(const std::string& cell, Duration unit)
+RttCells::Read(const std::string& cell, Duration unit, std::size_t line)
 {
     const auto text = SplitTime(cell);
     if (!text)
@@ -313,27 +351,12 @@ RttCells::Read(const std::string& cell, Duration unit)
             "expected milliseconds, such as 7.1, or a duration, such as 7.1ms, found " +
             Quoted(cell));
     }
-    auto number = text->number;
-    const auto mark = number.find_last_of(".,");
-    const bool comma = mark != number.npos && number[mark] == ',';
-    const bool sure = mark == number.npos || HasSureDecimals(number);
-    const bool thousands = !sure && (comma ? m_points && !m_commas : m_commas && !m_points);
-    std::erase(number, thousands || !comma ? ',' : '.');
-    if (thousands)
+    auto number = text->number.substr(text->number.starts_with('+') ? 1 : 0);
+    if (const auto mark = number.find_first_of(".,"); mark != number.find_last_of(".,"))
     {
-        std::erase(number, '.');
+        number.erase(mark, 1); // In "1,234.5", the first mark can only separate thousands.
     }
-    number = output::WithDecimalPoint(number);
-    double value = 0;
-    FromChars(
-        number.data() + (number.front() == '+' ? 1 : 0), number.data() + number.size(), value);
-    if (m_doubts.empty() && !sure && (thousands || (comma && !m_commas)))
-    {
-        m_doubts.push_back(fmt::format(
-            "{} is read as {}; write it with a decimal point and without a thousands separator",
-            cell,
-            TrimmedNumber(value, 3)));
-    }
+    const double value = m_decimals.Read(number, line).value_or(NAN);
     m_units = m_units || !text->unit.empty() || unit != 1ms;
     const auto nanoseconds =
         value * static_cast<double>(
@@ -354,10 +377,10 @@ RttCells::HadUnits() const
     return m_units;
 }
 
-const std::vector<std::string>&
-RttCells::Doubts() const
+void
+RttCells::CheckDecimals(const std::string& label) const
 {
-    return m_doubts;
+    m_decimals.CheckDoubts(label);
 }
 
 } // namespace etcdlab

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/base/errors.h"
+#include "model/base/table-numbers.h"
 #include "model/base/table.h"
 #include "model/base/units.h"
 
@@ -40,7 +41,7 @@ bool HasOnlyUnits(const TableRow& row);
 /// Whether a heading contains a word in lower case, with no letter next to it.
 bool HeadingHas(const std::string& heading, const std::string& word);
 
-/// The unit in a column's name or a title: "RTT (s)", "avg_us", "Latency in microseconds".
+/// The unit in a column's name or a title: "RTT (s)", "avg_us", "rttUs", "Latency in microseconds".
 std::optional<Duration> UnitIn(const std::string& heading);
 
 /// Whether a column's numbers are no RTTs: "distance_km", "loss (%)".
@@ -63,28 +64,23 @@ InputError RttCellError(const std::string& label,
 class RttCells
 {
   public:
-    /// @param rows all that the table has: they show whether its decimals have a comma or a point
-    explicit RttCells(const std::vector<TableRow>& rows);
-
     /**
      * Read "7.1", "7,1", "61 ms", "<1" or ping's "7.0/7.1/7.4" (min/avg/max).
      *
      * @param unit that of a number without one
      * @throws std::invalid_argument says what was expected and found
      */
-    Duration Read(const std::string& cell, Duration unit);
+    Duration Read(const std::string& cell, Duration unit, std::size_t line);
 
     /// Whether a time that was read had a unit, or its column.
     bool HadUnits() const;
 
-    /// How numbers were taken that may mean something else: "1,234".
-    const std::vector<std::string>& Doubts() const;
+    /// Call it after the last time. @throws InputError if one such as "1,234" is ambiguous
+    void CheckDecimals(const std::string& label) const;
 
   private:
-    bool m_points = false; //!< decimals begin with a point
-    bool m_commas = false;
+    TableDecimals m_decimals;
     bool m_units = false;
-    std::vector<std::string> m_doubts;
 };
 
 } // namespace etcdlab

@@ -118,6 +118,16 @@ class RttColumnFinder
                                    [column](const auto& row) { return IsTime(row.At(column)); });
     }
 
+    /// Whether cells such as "15 ± 2" are below a heading for RTTs.
+    bool HasMistypedRttsIn(std::size_t column) const
+    {
+        const auto isInHeading = [&](const auto& word) {
+            return HeadingHas(m_header.At(column), word);
+        };
+        return std::ranges::any_of(WordsForRtts(), isInHeading) &&
+               std::ranges::any_of(CellsIn(column), ResemblesTime);
+    }
+
     bool IsSiteColumn(std::size_t column) const
     {
         return std::ranges::count(m_part.names, column) > 0;
@@ -187,7 +197,7 @@ class RttColumnFinder
         std::vector<std::size_t> columns;
         for (std::size_t i = 0; i < (m_header.cells.empty() ? m_width : m_header.cells.size()); ++i)
         {
-            if (!IsSiteColumn(i) && HasTimesIn(i))
+            if (!IsSiteColumn(i) && (HasTimesIn(i) || HasMistypedRttsIn(i)))
             {
                 columns.push_back(i);
             }

@@ -227,18 +227,6 @@ LeaveOutUnknown(RttMatrix& matrix, const std::string& label)
     }
 }
 
-/// A line of averages may look like a site. Empty: all sites have a column, or several have none.
-std::string
-OnlySiteWithoutColumn(const RttSamples& samples)
-{
-    std::size_t alone = 0;
-    while (samples.withColumn.contains(alone))
-    {
-        ++alone;
-    }
-    return samples.withColumn.size() + 1 == samples.sites.size() ? samples.sites[alone] : "";
-}
-
 } // namespace
 
 std::size_t
@@ -297,11 +285,6 @@ ReadRttMatrix(std::string_view text, const std::string& label, bool usesPings)
     const auto doubts = RttWarnings(matrix, given, samples.hadUnits);
     matrix.doubts.insert(matrix.doubts.end(), doubts.begin(), doubts.end());
     LeaveOutUnknown(matrix, label);
-    if (const auto site = OnlySiteWithoutColumn(samples);
-        !site.empty() && matrix.SiteCalled(site) < matrix.sites.size())
-    {
-        matrix.doubts.push_back(site + " has a row but no column, and is also treated as a site");
-    }
     if (const auto unknown = UnknownPairsText(matrix); !unknown.empty())
     {
         matrix.doubts.push_back(unknown);

@@ -171,7 +171,6 @@ ReadPingSamples(std::string_view text, const std::string& label)
         if (isNew)
         {
             samples.sites.push_back(name);
-            samples.withColumn.insert(site->second);
         }
         return site->second;
     };

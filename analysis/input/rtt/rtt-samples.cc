@@ -10,11 +10,13 @@
 #include "analysis/input/rtt/rtt-text.h"
 #include "analysis/output/text.h"
 #include "helper/scenario/document.h"
+#include "model/base/contains.h"
 #include "model/base/errors.h"
 #include "model/base/nearest.h"
 #include "model/base/utf8.h"
 
 #include <algorithm>
+#include <set>
 #include <stdexcept>
 
 namespace etcdlab
@@ -101,7 +103,6 @@ class RttSampleReader
   public:
     RttSampleReader(const std::vector<TableRow>& rows, std::string label)
         : m_label(std::move(label)),
-          m_cells(rows),
           m_layout(RttLayoutOf(rows, m_label)),
           m_text(m_layout, m_label)
     {
@@ -116,6 +117,11 @@ class RttSampleReader
                     rows.empty()
                         ? "an empty file"
                         : "none (separate cells with commas, semicolons, tabs or vertical bars)"));
+        }
+        for (const auto& part : parts)
+        {
+            std::ranges::transform(
+                part.header.cells, std::inserter(m_headings, m_headings.end()), NameKey);
         }
     }
 
@@ -136,10 +142,10 @@ class RttSampleReader
             part.IsList() ? ReadPairs(part) : ReadTimes(part);
         }
         CheckTextHasNoRtts(m_layout.text, m_samples.sites, m_label);
+        m_cells.CheckDecimals(m_label);
         m_samples.hadUnits = m_cells.HadUnits();
         auto& doubts = m_samples.doubts;
         doubts.insert(doubts.begin(), m_text.Doubts().begin(), m_text.Doubts().end());
-        doubts.insert(doubts.end(), m_cells.Doubts().begin(), m_cells.Doubts().end());
         return std::move(m_samples);
     }
 
@@ -190,7 +196,7 @@ class RttSampleReader
     {
         try
         {
-            return (m_text.IsOneWay() ? 2 : 1) * m_cells.Read(row.cells[column], m_unit);
+            return (m_text.IsOneWay() ? 2 : 1) * m_cells.Read(row.cells[column], m_unit, row.line);
         }
         catch (const std::invalid_argument& error)
         {
@@ -251,7 +257,6 @@ class RttSampleReader
             ReadTitles(part, row);
             const auto from = Site(row, part.names[0]);
             const auto to = Site(row, part.names[1]);
-            m_samples.withColumn.insert({from, to});
             if (!IsMissing(row.At(column)))
             {
                 AddTime(row, column, from, to);
@@ -333,6 +338,36 @@ class RttSampleReader
                                 Quoted(alone[0])));
             }
         }
+        if (!columns.empty())
+        {
+            CheckRowWithoutColumn(part,
+                                  Contains(alone, part.header.cells[columns.begin()->first]),
+                                  Contains(alone, part.header.cells[columns.rbegin()->first]));
+        }
+    }
+
+    /// The only row without a column is probably a statistic, in any language. The exception is a
+    /// triangle without a diagonal: it also lacks the row of the column at its other end.
+    void CheckRowWithoutColumn(const RttPart& part, bool lacksFirstRow, bool lacksLastRow) const
+    {
+        const auto lacksColumn = [&](const TableRow& row) {
+            return !m_headings.contains(NameKey(row.At(part.names[0])));
+        };
+        if (std::ranges::count_if(part.rows, lacksColumn) != 1)
+        {
+            return;
+        }
+        const auto& row = *std::ranges::find_if(part.rows, lacksColumn);
+        const bool isTriangle = (lacksFirstRow && &row == &part.rows.back()) ||
+                                (lacksLastRow && &row == &part.rows.front());
+        const auto& name = row.At(part.names[0]);
+        if (!isTriangle && !name.empty() && std::ranges::any_of(row.cells, IsTime))
+        {
+            Fail(row,
+                 part.names[0],
+                 Quoted(name) + " is the only row without a column: if it is a site, add its name "
+                                "to the header; otherwise put # before it");
+        }
     }
 
     /// The hosts that the header names, by column.
@@ -346,7 +381,6 @@ class RttSampleReader
             {
                 const auto site = Site(part.header, i);
                 columns[i] = {site, hosts[site]++};
-                m_samples.withColumn.insert(site);
             }
         }
         return columns;
@@ -356,8 +390,9 @@ class RttSampleReader
     RttCells m_cells;
     RttLayout m_layout;
     RttText m_text;
-    std::vector<RttColumn> m_roles; //!< Of the current part's columns.
-    Duration m_unit{};              //!< Of the current row's numbers.
+    std::set<std::string> m_headings; //!< The keys of the cells of all headers.
+    std::vector<RttColumn> m_roles;   //!< Of the current part's columns.
+    Duration m_unit{};                //!< Of the current row's numbers.
     std::size_t m_table = 0; //!< Counts the tables. A title within a part begins another one.
     std::map<std::pair<std::size_t, std::size_t>, Origin> m_origins;
     RttSamples m_samples;

@@ -7,7 +7,6 @@
 
 #include <cstddef>
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,7 +19,6 @@ struct RttSamples
 {
     std::vector<std::string> sites;
     std::map<std::pair<std::size_t, std::size_t>, std::vector<Duration>> times; //!< from, to
-    std::set<std::size_t> withColumn;   //!< sites that are more than the name of a line
     bool hadUnits = false;              //!< whether some time had one
     std::vector<std::string> doubts;    //!< what may have been misread, a line each
     std::vector<PingResult> pings = {}; //!< If the times are theirs.

@@ -47,6 +47,28 @@ TakeLinesUpTo(std::span<const TableRow>& lines, std::size_t line)
     return taken;
 }
 
+/// What a header says about the times in a column. Above a list, a title with commas looks like a
+/// header. So unless it has "from" and "to", all cells count that head no other values.
+std::string
+HeadingOfTimes(const RttPart& part, std::size_t column)
+{
+    if (!part.IsList() || !ColumnsOfPairs(part.header).empty())
+    {
+        return part.header.At(column);
+    }
+    std::vector<std::string> cells;
+    for (std::size_t i = 0; i < part.header.cells.size(); ++i)
+    {
+        const auto& cell = part.header.cells[i];
+        const auto hasValue = [i](const auto& row) { return IsTime(row.At(i)); };
+        if (i == column || !(NamesOtherQuantity(cell) || std::ranges::any_of(part.rows, hasValue)))
+        {
+            cells.push_back(cell);
+        }
+    }
+    return output::Join(cells, ", ");
+}
+
 std::vector<std::string>
 WordsOfRttText(const std::string& text)
 {
@@ -115,12 +137,12 @@ RttText::ReadAbove(const RttPart& part, const TableRow& row, std::size_t column)
         return false;
     }
     CheckQuantity(titles, part.header, column);
-    ReadUnit(titles, part.header, column);
+    ReadUnit(titles, part, column);
     for (const auto& title : titles)
     {
         std::ranges::for_each(title.cells, [this](const auto& cell) { ReadWords(cell); });
     }
-    ReadWords(part.header.At(column));
+    ReadWords(HeadingOfTimes(part, column));
     for (const auto& note : m_notes)
     {
         const auto words = DirectionWordsIn(output::Join(note.cells, " "));
@@ -180,9 +202,11 @@ RttText::UnitInLines(std::span<const TableRow> lines, std::size_t column) const
     {
         // In a row of units, the other columns of a list have their own.
         const bool isByColumn = HasOnlyUnits(line) && IsRttUnit(line.At(column));
-        for (const auto& cell : isByColumn ? std::vector{line.At(column)} : line.cells)
+        auto texts = line.cells;
+        texts.push_back(output::Join(line.cells, ", ")); // Commas divide a sentence into cells.
+        for (const auto& text : isByColumn ? std::vector{line.At(column)} : texts)
         {
-            if (const auto unit = UnitIn(cell))
+            if (const auto unit = UnitIn(text))
             {
                 const NamedUnit named{*unit, line.line};
                 CheckAgreement(found.value_or(named), named);
@@ -213,11 +237,12 @@ RttText::CheckQuantity(std::span<const TableRow> titles,
 }
 
 void
-RttText::ReadUnit(std::span<const TableRow> titles, const TableRow& header, std::size_t column)
+RttText::ReadUnit(std::span<const TableRow> titles, const RttPart& part, std::size_t column)
 {
-    if (const auto unit = UnitIn(header.At(column)))
+    const auto& heading = part.header.At(column);
+    if (const auto unit = UnitIn(UnitIn(heading) ? heading : HeadingOfTimes(part, column)))
     {
-        m_unit = {*unit, header.line};
+        m_unit = {*unit, part.header.line};
     }
     else if (const auto titled = UnitInLines(titles, column))
     {
@@ -228,6 +253,13 @@ RttText::ReadUnit(std::span<const TableRow> titles, const TableRow& header, std:
                  "the unit above each table");
         }
         m_unit = titled;
+    }
+    // Brackets usually hold a unit, and units in other scripts are not known.
+    const auto key = NameKey(heading);
+    const auto bracket = key.find_first_of("([");
+    if (!m_unit && bracket != key.npos && static_cast<unsigned char>(key[bracket + 1]) > '~')
+    {
+        Fail(part.header.line, "expected a unit such as (ms) or (us), found " + Quoted(heading));
     }
     if (m_unit && m_noteUnit)
     {
@@ -244,7 +276,7 @@ RttText::ReadWords(const std::string& text)
             m_doubts.push_back(message);
         }
     };
-    if (UnitIn(text) != UnitIn(NameKey(text)))
+    if (const auto folded = UnitIn(NameKey(text)); folded && folded != UnitIn(text))
     {
         doubt("US in " + Quoted(text) + " is read as a country; for microseconds, write us");
     }

@@ -47,7 +47,7 @@ class RttText
     void CheckQuantity(std::span<const TableRow> titles,
                        const TableRow& header,
                        std::size_t column) const;
-    void ReadUnit(std::span<const TableRow> titles, const TableRow& header, std::size_t column);
+    void ReadUnit(std::span<const TableRow> titles, const RttPart& part, std::size_t column);
     void ReadWords(const std::string& text);
 
     std::string m_label;

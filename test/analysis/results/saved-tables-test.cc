@@ -138,8 +138,7 @@ TEST(SavedTables, MarkupMakesNoFurtherSite)
     {
         EXPECT_EQ(with(name).sites, (std::vector<std::string>{"fra", "ams", "par"})) << name;
     }
-    EXPECT_EQ(with("Hessen").doubts.at(0),
-              "the row \"Hessen\" and the column \"fra\" are treated as two different sites");
+    EXPECT_THROW(with("Hessen"), InputError);
 }
 
 TEST(SavedTables, DoubtsOfALogAreTold)

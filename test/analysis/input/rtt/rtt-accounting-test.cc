@@ -6,6 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include <fmt/core.h>
+
 namespace etcdlab
 {
 
@@ -124,6 +126,90 @@ TEST(RttAccounting, AUnitCountsWhereverItIs)
         {{"ms" + ABC_MATRIX + "In microseconds, all times in us\n", "m:4: expected one unit"},
          {",a,b\na,,15\nTimes in us\n,a,c\na,,85\n", "m:3: it is not clear whether this unit"},
          {ABC_MATRIX + "One-way delays\n", "m:4: it is not clear whether the table"}});
+}
+
+const std::string ABC_PAIRS = "a,b,15\na,c,85\nb,c,72\n";
+
+TEST(RttAccounting, ATitleMayHaveCommas)
+{
+    ExpectAbc({"RTT, in microseconds, measured with sockperf\n" + ABC_PAIRS,
+               "Ping, us, May\n" + ABC_PAIRS,
+               "RTT, by Ada, with sockperf, in us\n" + ABC_PAIRS,
+               "# Latency, in us, from sockperf\n" + ABC_MATRIX},
+              1us);
+    const std::string pairs = "a,b,0.015\na,c,0.085\nb,c,0.072\n";
+    ExpectAbc({"Latency, in seconds\n" + pairs,
+               "Latency, in seconds, from Prometheus\n" + pairs,
+               "Latency, from Prometheus, in seconds\n" + pairs,
+               "# Latency, in seconds, from Prometheus\n" + pairs,
+               "Latency, in seconds, from Prometheus\n,a,b,c\na,,0.015,0.085\nb,,,0.072\n",
+               "One-way delay, by ptp, May\na,b,7.5\na,c,42.5\nb,c,36\n",
+               "Ping results, sampled over 60 seconds\n" + ABC_MATRIX,
+               "one,other,rtt,spread (us)\na,b,15,1\na,c,85,1\nb,c,72,1\n"});
+}
+
+TEST(RttAccounting, AUnitMayBeInCamelCaseOrAnotherLanguage)
+{
+    for (const std::string heading : {"rttMicros",
+                                      "rttUs",
+                                      "RTTus",
+                                      "avgLatencyMicroSeconds",
+                                      "RTT (uS)",
+                                      "Mikrosekunden",
+                                      "Latence en microsecondes",
+                                      "Tempo (microssegundos)"})
+    {
+        ExpectAbc({fmt::format("from,to,{}\n{}", heading, ABC_PAIRS)}, 1us);
+    }
+    ExpectAbc({"Zeiten in Mikrosekunden gemessen\n" + ABC_MATRIX}, 1us);
+    ExpectAbc({"Latenz in Sekunden\na,b,0.015\na,c,0.085\nb,c,0.072\n",
+               "Latenz in Millisekunden\n" + ABC_MATRIX,
+               "from,to,RTTs\n" + ABC_PAIRS,
+               "Latency from EastUS\n" + ABC_MATRIX,
+               "Latency at Microsoft on t3.micro\n" + ABC_MATRIX});
+    EXPECT_TRUE(ReadRttMatrix("from,to,rttUs\na,b,150\n", "m").doubts.empty());
+    EXPECT_EQ(ReadRttMatrix(",EastUS,WestUS\nEastUS,,60\n", "m").rtt[0][1], 60ms);
+    ExpectRefusals({{"from,to,RTT (мкс)\n" + ABC_PAIRS, "m:1: expected a unit"},
+                    {"延迟（微秒）" + ABC_MATRIX, "m:1: expected a unit"}});
+}
+
+TEST(RttAccounting, ASeparatorThatMayMarkThousandsIsRefused)
+{
+    ExpectRefusals({{"from,to,rtt_us\na,b,\"15,200\"\n", "m:2: \"15,200\" is ambiguous"},
+                    {"a,c,7.1\na,b,\"1,234\"\n", "m:2: \"1,234\" is ambiguous"},
+                    {"from;to;us\na;b;950,5\na;c;15.200\n", "m:3: \"15.200\" is ambiguous"}});
+    ExpectAbc({"a;b;15,000\na;c;85,0\nb;c;72\n",
+               "a,b,15.000\na,c,85.000\nb,c,72.000\n",
+               "from;to;rtt_us\na;b;15.000,0\na;c;85.000,0\nb;c;72000\n"});
+}
+
+TEST(RttAccounting, TheOnlyRowWithoutAColumnIsRefused)
+{
+    const std::string full = ",a,b,c\na,,15,85\nb,15,,72\nc,85,72,\n";
+    ExpectRefusals({{full + "Std dev,3,4,5\n", "m:5: column 1: \"Std dev\" is the only row"},
+                    {full + "Mittelwert,50,43.5,78.5\nMax,85,72,85\n", "m:5: column 1: "},
+                    {ABC_MATRIX + "Moyenne,50,43.5,78.5\n", "m:4: column 1: \"Moyenne\" is"},
+                    {",a,b\np99,9,9\na,,7\nb,7,\n", "m:2: column 1: \"p99\" is the only row"}});
+    for (const std::string triangle :
+         {",fra,lon\nlon,15,\nnyc,85,72\n", ",lon,nyc\nfra,15,85\nlon,,72\n"})
+    {
+        const auto matrix = ReadRttMatrix(triangle, "m");
+        EXPECT_EQ(matrix.rtt.at(matrix.SiteCalled("fra")).at(matrix.SiteCalled("nyc")), 85ms);
+    }
+}
+
+TEST(RttAccounting, ARepeatedPairIsAveragedInEachDirection)
+{
+    // From a to b: (10 + 14) / 2 = 12. With the way back: (12 + 18) / 2 = 15.
+    ExpectAbc({"a,b,10\na,c,85\nb,c,72\na,b,14\nb,a,18\n",
+               "day,from,to,rtt\nMon,a,b,5\nMon,a,c,85\nMon,b,c,72\nTue,a,b,25\n"});
+}
+
+TEST(RttAccounting, NoOtherColumnReplacesMistypedRtts)
+{
+    ExpectRefusals(
+        {{"from,to,Latency [msec],Loss %\na,b,15 ± 2,0\n", "m:2: column 3: expected milliseconds"},
+         {"from,to,samples,rtt\na,b,100,~15\n", "m:2: column 4: expected milliseconds"}});
 }
 
 TEST(RttAccounting, AMistypedRowIsNoText)

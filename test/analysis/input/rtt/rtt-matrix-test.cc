@@ -242,15 +242,6 @@ TEST(PublishedTimes, MayHaveMoreLinesThanColumns)
                                  "of these sites, which have no RTTs between them: c, d, e"});
 }
 
-TEST(PublishedTimes, MayHaveOneSiteWithoutAColumn)
-{
-    const auto matrix = ReadRttMatrix(",a,b\na,,7\nb,7,\nDurchschnitt,4,4\nMax,7,7\n", "m.csv");
-    EXPECT_EQ(matrix.sites, (std::vector<std::string>{"a", "b", "Durchschnitt"}));
-    EXPECT_EQ(matrix.doubts,
-              std::vector<std::string>{
-                  "Durchschnitt has a row but no column, and is also treated as a site"});
-}
-
 TEST(PublishedTimes, OfPairsMayHaveMinimaAndMaxima)
 {
     const auto expected = ReadRttMatrix(THREE, "m.csv").rtt;
@@ -305,16 +296,8 @@ TEST(PublishedTimes, MayHaveUnitsAndSummaries)
     EXPECT_EQ(matrix.rtt[0][0], 1ms);
 }
 
-// 1,234 is a thousand where others have decimals with a point, and little more than one else.
 TEST(PublishedTimes, ThatMayMeanSomethingElseAreDoubted)
 {
-    const std::string advice = "; write it with a decimal point and without a thousands separator";
-    const auto thousands = ReadRttMatrix("a,b,\"1,234\"\na,c,7.1\n", "m.csv");
-    EXPECT_EQ(thousands.rtt[0][1], 1234ms);
-    EXPECT_EQ(thousands.doubts.at(0), "1,234 is read as 1234" + advice);
-    const auto decimals = ReadRttMatrix("a;b;1,234\na;c;7\n", "m.csv");
-    EXPECT_EQ(decimals.rtt[0][1], 1'234us);
-    EXPECT_EQ(decimals.doubts.at(0), "1,234 is read as 1.234" + advice);
     const auto seconds = ReadRttMatrix(",us-east,europe\nus-east,,0.0679\n", "m.csv");
     EXPECT_EQ(seconds.doubts,
               std::vector<std::string>{"all sites are less than 1 ms apart; values without a unit "
