@@ -169,7 +169,9 @@ UnitAmongWords(const std::string& heading)
             continue;
         }
         // "us" in "latency from us-east" is none, and neither is "s" in "site(s)".
-        const bool isLast = i + 1 == words.size();
+        const bool isLast = // A statistic may follow, as in "rtt_us_avg".
+            i + 1 == words.size() ||
+            Contains({"avg", "mean", "median", "p50", "min"}, words[i + 1]);
         const bool isMarked = isLong || isLast || has("(", ")") || has("[", "]") || has(" ", ")") ||
                               has("in ", " ") || has("in ", ",") || has(", ", ",");
         // "Alle Zeiten in µs", but not "Deploy in seconds" or "Contact us".

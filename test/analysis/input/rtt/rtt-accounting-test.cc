@@ -153,6 +153,7 @@ TEST(RttAccounting, AUnitMayBeInCamelCaseOrAnotherLanguage)
     for (const std::string heading : {"rttMicros",
                                       "rttUs",
                                       "RTTus",
+                                      "rtt_us_avg",
                                       "avgLatencyMicroSeconds",
                                       "RTT (uS)",
                                       "Mikrosekunden",
