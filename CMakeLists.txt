@@ -85,6 +85,7 @@ option(ETCDLAB_BENCHMARKS "build the benchmark programs" OFF)
 include(helper/cmake/find-ns3.cmake)
 find_package(Boost 1.74 REQUIRED CONFIG)
 find_package(nlohmann_json 3.11 REQUIRED)
+find_package(fmt 9 REQUIRED)
 find_library(UTF8PROC_LIBRARY utf8proc REQUIRED)
 
 # One set of flags for every target. Debian's ns-3 is built with logging and assertions, and the layout of
@@ -117,7 +118,7 @@ endif()
 # What needs no ns-3 is compiled, and its tests are linked, without it.
 include(analysis/app/cli/first-table.cmake)
 add_library(etcdlab-pure-first OBJECT ${ETCDLAB_PURE_FIRST})
-target_link_libraries(etcdlab-pure-first PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json ${UTF8PROC_LIBRARY})
+target_link_libraries(etcdlab-pure-first PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json fmt::fmt ${UTF8PROC_LIBRARY})
 target_precompile_headers(etcdlab-pure-first PRIVATE ${ETCDLAB_STANDARD_HEADERS})
 
 add_library(etcdlab-simulated-first OBJECT ${ETCDLAB_SIMULATED_FIRST})
@@ -165,7 +166,6 @@ find_package(SQLite3 REQUIRED)
 if(NOT TARGET SQLite3::SQLite3) # the name that newer versions of CMake ask for
     add_library(SQLite3::SQLite3 ALIAS SQLite::SQLite3)
 endif()
-find_package(fmt 9 REQUIRED)
 find_library(YAML_LIBRARY yaml REQUIRED)
 find_package(GTest QUIET)
 
@@ -178,7 +178,7 @@ if(NOT ETCDLAB_SANITIZE)
 endif()
 
 add_library(etcdlab-studies OBJECT ${ETCDLAB_STUDIES})
-target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure SQLite3::SQLite3 fmt::fmt ${YAML_LIBRARY})
+target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure SQLite3::SQLite3 ${YAML_LIBRARY})
 target_compile_options(etcdlab-studies PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab-studies PRIVATE ${ETCDLAB_STANDARD_HEADERS} <fmt/core.h>)
 
@@ -209,7 +209,7 @@ add_library(etcdlab-main STATIC analysis/app/cli/own-main.cc $<TARGET_OBJECTS:et
             $<TARGET_OBJECTS:etcdlab-analysis> $<TARGET_OBJECTS:etcdlab-commands>)
 target_include_directories(etcdlab-main PRIVATE $<TARGET_PROPERTY:etcdlab-studies,INCLUDE_DIRECTORIES>)
 set(ETCDLAB_MAIN_NEEDS)
-foreach(needed SQLite3::SQLite3 fmt::fmt ${YAML_LIBRARY} ${ETCDLAB_ALLOCATOR})
+foreach(needed SQLite3::SQLite3 ${YAML_LIBRARY} ${ETCDLAB_ALLOCATOR})
     if(TARGET ${needed})
         get_target_property(needed ${needed} LOCATION)
     endif()

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Lists, plurals, durations and numbers as text, for everything above the library.
 //
-// Build sentences with fmt::format. The library must not need {fmt}, so its part of this module is
-// in the two headers included here: FixedNumber, TrimmedNumber, SpokenTime, SpokenCount and others.
+// Build sentences with fmt::format. What the library needs too is in the two headers included here:
+// FixedNumber, TrimmedNumber, SpokenTime, SpokenCount and others.
 #pragma once
 
 #include "analysis/results/headline.h"

@@ -2,11 +2,14 @@
 # etcdlab as a module of an ns-3 tree, included by its CMakeLists.txt. `ns3_modules`: those it needs.
 find_package(Boost 1.74 QUIET CONFIG)
 find_package(nlohmann_json 3.11 QUIET)
-if(NOT (Boost_FOUND AND nlohmann_json_FOUND))
-    message(${HIGHLIGHTED_STATUS}
-            "Skipping contrib/etcdlab: install Boost 1.74 and nlohmann/json 3.11 or newer (libboost-dev, nlohmann-json3-dev)")
+find_package(fmt 9 QUIET)
+find_library(UTF8PROC_LIBRARY utf8proc)
+if(NOT (Boost_FOUND AND nlohmann_json_FOUND AND fmt_FOUND AND UTF8PROC_LIBRARY))
+    message(${HIGHLIGHTED_STATUS} "Skipping contrib/etcdlab: install Boost 1.74, nlohmann/json 3.11 and {fmt} 9 or newer, and utf8proc "
+            "(libboost-dev, nlohmann-json3-dev, libfmt-dev, libutf8proc-dev)")
     return()
 endif()
+get_target_property(FMT_LIBRARY fmt::fmt LOCATION) # ns-3 repeats a module's libraries where this target is unknown
 
 if(CMAKE_CXX_STANDARD LESS 20) # until ns-3 3.40
     set(CMAKE_CXX_STANDARD 20)
@@ -50,7 +53,7 @@ endif()
 build_lib(LIBNAME etcdlab IGNORE_PCH
           SOURCE_FILES ${sources} ${commit}
           HEADER_FILES ${headers}
-          LIBRARIES_TO_LINK ${ns3_modules}
+          LIBRARIES_TO_LINK ${ns3_modules} ${FMT_LIBRARY} ${UTF8PROC_LIBRARY}
           TEST_SOURCES ${tests})
 target_include_directories(${libetcdlab} INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}>)
 
@@ -59,7 +62,7 @@ if(TARGET ${libetcdlab}-obj) # in ns-3 3.37
     set(compiled ${libetcdlab}-obj)
 endif()
 add_dependencies(${compiled} etcdlab-commit)
-target_link_libraries(${compiled} PRIVATE Boost::headers nlohmann_json::nlohmann_json)
+target_link_libraries(${compiled} PRIVATE Boost::headers nlohmann_json::nlohmann_json fmt::fmt)
 target_include_directories(${compiled} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 target_precompile_headers(${compiled} PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
 etcdlab_join_by_folder(${compiled})
