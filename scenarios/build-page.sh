@@ -38,6 +38,7 @@ notices() {
     notice nlohmann/json cat /usr/share/doc/nlohmann-json3-dev/copyright
     notice fmt paragraph '^Files: [*]\n' /usr/share/doc/libfmt-dev/copyright
     paragraph '^License: Expat with' /usr/share/doc/libfmt-dev/copyright
+    notice fast_float cat /usr/share/doc/libfast-float-dev/copyright
     notice Boost paragraph '^License: BSL-1.0\n' /usr/share/doc/libboost1*-dev/copyright
     notice Emscripten paragraph '^Files:\n [*]\n' $emscripten
     paragraph '^License: Expat\n' $emscripten

@@ -22,7 +22,7 @@ build=(
     libgsl-dev libxml2-dev libsqlite3-dev # ns-3's libraries do not link without, and do not depend on them; sweeps keep results in SQLite
     libboost-dev nlohmann-json3-dev
     libcli11-dev                 # command lines with subcommands and help
-    libfmt-dev                   # formats the text of commands and reports; the library does not need it
+    libfmt-dev                   # formats text
     libyaml-dev                  # YAML scenarios and plans
     libutf8proc-dev              # accents and capitals in names
     libmimalloc-dev              # small objects in half of glibc's time
@@ -46,7 +46,7 @@ add() {
             --screenshots) need python3-pil gifsicle fonts-urw-base35 && add --browser ;;
             --prometheus) need prometheus ;;
             --page) # Emscripten brings Node.js; git says where the source is, which the page names; Zopfli keeps it small
-                need emscripten cmake ninja-build bzip2 git libboost-dev nlohmann-json3-dev libfmt-dev esbuild zopfli ;;
+                need emscripten cmake ninja-build bzip2 git libboost-dev nlohmann-json3-dev lib{fmt,fast-float}-dev esbuild zopfli ;;
             --tests)
                 add --{quick-tests,default-tests,emulation,wheel,image-tests,integration,browser,mutants,slurm,kubernetes,fuzz,ns3-module} ;;
             --quick-tests) need "${build[@]}" libgtest-dev python3 nodejs ;; # Node.js runs the web app's modules

@@ -12,7 +12,7 @@ if [[ -f $1 ]]; then
     file=$1
     notices=$(sed -n '/id="licences">/,/<\/script>/p' "$file")
     expect 'GNU GENERAL PUBLIC LICENSE' 'the ns-3 authors' 'The Chromium Authors' 'The Emscripten Authors' 'Rich Felker' \
-        'LLVM Exceptions' 'Steven G. Johnson' 'Kirill Simonov'
+        'LLVM Exceptions' 'Steven G. Johnson' 'Kirill Simonov' 'Daniel Lemire'
 else
     file=$(find "$1" -path '*/share/doc/etcdlab/copyright')
     notices=$(<"$file")

@@ -41,8 +41,8 @@ QuantileShare(std::string_view name)
     double percent = 0;
     const auto* const end = name.data() + name.size();
     if (!name.starts_with('p') || name.size() < 2 || name[1] < '0' || name[1] > '9' ||
-        FromChars(name.data() + 1, end, percent, std::chars_format::fixed).ptr != end ||
-        percent > 100)
+        name.find_first_of("eE") != name.npos ||
+        FromChars(name.data() + 1, end, percent).ptr != end || percent > 100)
     {
         return {};
     }

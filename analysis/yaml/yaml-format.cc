@@ -5,6 +5,7 @@
 #include "model/base/from-chars.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cstdint>
 #include <memory>
 #include <new>

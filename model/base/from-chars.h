@@ -1,62 +1,31 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// std::from_chars, also with standard libraries that lack it for floating-point numbers.
+// std::from_chars, also in the web engine: Emscripten's libc++ lacks it for floating-point numbers.
+// fast_float cannot serve everywhere, because Debian 12's version does not report a number out of range.
 #pragma once
 
+#ifdef __EMSCRIPTEN__
+#include <fast_float/fast_float.h>
+#else
 #include <charconv>
-#include <cmath>
-#include <concepts>
-#include <cstdlib>
-#include <string>
-#include <string_view>
+#endif
 
 namespace etcdlab
 {
 
-template <std::integral Integer>
-std::from_chars_result
-FromChars(const char* first, const char* last, Integer& value)
+template <class Number>
+auto
+FromChars(const char* first, const char* last, Number& value)
 {
-    return std::from_chars(first, last, value);
-}
-
-inline std::from_chars_result
-FromChars(const char* first,
-          const char* last,
-          double& value,
-          std::chars_format format = std::chars_format::general)
-{
-#if !defined(_LIBCPP_VERSION) || _LIBCPP_VERSION >= 200000
-    return std::from_chars(first, last, value, format);
+#ifdef __EMSCRIPTEN__
+    auto read = value; // fast_float also stores a number that is out of range
+    const auto result = fast_float::from_chars(first, last, read);
+    if (result.ec == std::errc())
+    {
+        value = read;
+    }
+    return result;
 #else
-    // libc++ has this overload only since version 20, and Emscripten has an older one.
-    // Unlike from_chars, strtod takes blanks and a plus before a number, and hexadecimal digits.
-    const char* begin = first != last && *first == '-' ? first + 1 : first;
-    const bool word =
-        begin != last && std::string_view("iInN").find(*begin) != std::string_view::npos;
-    const char* digit = begin != last && *begin == '.' ? begin + 1 : begin;
-    if (!word && (digit == last || *digit < '0' || *digit > '9'))
-    {
-        return {first, std::errc::invalid_argument};
-    }
-    std::string text(first, last);
-    if (!word)
-    {
-        text =
-            text.substr(0, text.find_first_of(format == std::chars_format::fixed ? "xXeE" : "xX"));
-    }
-    char* end = nullptr;
-    const double read = std::strtod(text.c_str(), &end);
-    const char* stop = first + (end - text.c_str());
-    if (stop == first)
-    {
-        return {first, std::errc::invalid_argument};
-    }
-    if (std::isinf(read) && !word)
-    {
-        return {stop, std::errc::result_out_of_range};
-    }
-    value = read;
-    return {stop, std::errc()};
+    return std::from_chars(first, last, value);
 #endif
 }
 

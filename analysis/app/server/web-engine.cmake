@@ -15,7 +15,7 @@ endif()
 # Links, because /usr/include as a whole has another C library's headers, and ns-3's are to be included as ns3/….
 set(headers ${PROJECT_BINARY_DIR}/include)
 file(MAKE_DIRECTORY ${headers}/ns3)
-foreach(library boost nlohmann fmt)
+foreach(library boost nlohmann fmt fast_float)
     file(CREATE_LINK /usr/include/${library} ${headers}/${library} SYMBOLIC)
 endforeach()
 foreach(module core network bridge internet point-to-point traffic-control)
