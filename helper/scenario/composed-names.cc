@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/composed-names.h"
 
-#include <algorithm>
-#include <cstdlib>
-#include <memory>
-#include <utility>
+#include "model/base/utf8.h"
 
-#ifndef ETCDLAB_NS3_MODULE
+#include <algorithm>
 #include <utf8proc.h>
-#endif
+#include <utility>
 
 namespace etcdlab
 {
@@ -51,20 +48,8 @@ ComposeBelow(const Document& document, nlohmann::json& value, const std::string&
 std::string
 Composed(const std::string& text)
 {
-#ifndef ETCDLAB_NS3_MODULE
-    if (std::any_of(text.begin(), text.end(), [](unsigned char c) { return c >= 0x80; }))
-    {
-        utf8proc_uint8_t* composed = nullptr;
-        const auto length =
-            utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
-                         static_cast<utf8proc_ssize_t>(text.size()),
-                         &composed,
-                         static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE));
-        const std::unique_ptr<utf8proc_uint8_t, decltype(&std::free)> owned(composed, &std::free);
-        return length < 0 ? text : std::string(composed, composed + length);
-    }
-#endif
-    return text;
+    const bool isAscii = std::ranges::all_of(text, [](unsigned char c) { return c < 0x80; });
+    return isAscii ? text : Normalized(text, UTF8PROC_STABLE | UTF8PROC_COMPOSE);
 }
 
 void

@@ -9,8 +9,7 @@
 namespace etcdlab
 {
 
-/// A text with its accents as parts of their letters (NFC of Unicode, section 3.11). ns-3's module
-/// leaves the text as it is, and so needs no utf8proc.
+/// A text with its accents as parts of their letters (NFC of Unicode, section 3.11).
 std::string Composed(const std::string& text);
 
 /// Compose the keys and texts of a scenario. Paths of files stay: a file system may tell them apart.
