@@ -3,8 +3,8 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
 #include <cstdlib>
+#include <fmt/core.h>
 
 namespace etcdlab::output
 {
@@ -16,9 +16,7 @@ namespace
 double
 Shortened(double value)
 {
-    std::array<char, 32> text{};
-    std::snprintf(text.data(), text.size(), "%.6g", value);
-    return std::strtod(text.data(), nullptr);
+    return std::strtod(fmt::format("{:.6g}", value).c_str(), nullptr);
 }
 
 nlohmann::ordered_json

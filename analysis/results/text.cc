@@ -2,12 +2,9 @@
 #include "analysis/results/text.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
-
-#ifndef ETCDLAB_NS3_MODULE
+#include <fmt/core.h>
 #include <utf8proc.h>
-#endif
 
 namespace etcdlab
 {
@@ -19,12 +16,9 @@ FixedNumber(double value, int decimals)
     {
         return "-";
     }
-    char buffer[512]; // the largest double has 309 digits
-    const auto [end, error] =
-        std::to_chars(buffer, buffer + sizeof buffer, value, std::chars_format::fixed, decimals);
-    std::string text = error == std::errc() ? std::string(buffer, end) : "-";
+    const auto text = fmt::format("{:.{}f}", value, decimals);
     const bool zero = text.find_first_not_of("-0.") == std::string::npos;
-    return zero && text.size() > 1 && text[0] == '-' ? text.substr(1) : text;
+    return zero && text.starts_with('-') ? text.substr(1) : text;
 }
 
 std::string
@@ -65,10 +59,6 @@ SpreadsheetText(const std::string& text)
 std::size_t
 ScreenWidth(const std::string& text)
 {
-#ifdef ETCDLAB_NS3_MODULE // it needs no utf8proc, and counts the bytes that begin a character
-    return static_cast<std::size_t>(
-        std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
-#else
     const auto* bytes = reinterpret_cast<const utf8proc_uint8_t*>(text.data());
     std::size_t width = 0;
     for (utf8proc_ssize_t at = 0; at < std::ssize(text);)
@@ -79,7 +69,6 @@ ScreenWidth(const std::string& text)
         at += length > 1 ? length : 1;
     }
     return width;
-#endif
 }
 
 std::string

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
+#include <fmt/core.h>
 #include <utility>
 
 namespace etcdlab
@@ -78,9 +78,7 @@ CsvRows::AddSeconds(Duration duration)
     if (rest == 500)
     {
         // printf rounds the binary number next to it, which may be a little more or less.
-        char text[48];
-        std::snprintf(text, sizeof text, "%.6f", ToSeconds(duration));
-        m_text += text;
+        m_text += fmt::format("{:.6f}", ToSeconds(duration));
         return *this;
     }
     AddMillionths(duration < Duration{0}, nanoseconds / 1000 + (rest > 500 ? 1 : 0));

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include <cctype>
+#include <fmt/core.h>
 #include <limits>
 
 namespace etcdlab::real
@@ -49,19 +50,11 @@ ParseAddress(const std::string& url)
 std::string
 Encoded(const std::string& text)
 {
-    constexpr const char* DIGITS = "0123456789ABCDEF";
     std::string encoded;
     for (const char c : text)
     {
         const auto byte = static_cast<unsigned char>(c);
-        if (std::isalnum(byte) != 0)
-        {
-            encoded += c;
-        }
-        else
-        {
-            encoded += {'%', DIGITS[byte / 16], DIGITS[byte % 16]};
-        }
+        encoded += std::isalnum(byte) != 0 ? std::string(1, c) : fmt::format("%{:02X}", byte);
     }
     return encoded;
 }

@@ -8,8 +8,8 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <cmath>
+#include <fmt/core.h>
 #include <limits>
 #include <optional>
 #include <stdexcept>
@@ -43,10 +43,7 @@ Try(Parse parse, std::string_view text)
 std::string
 NumberText(double number)
 {
-    char buffer[64];
-    const auto [end, error] =
-        std::to_chars(buffer, buffer + sizeof buffer, number, std::chars_format::general, 9);
-    return std::string(buffer, end);
+    return fmt::format("{:.9g}", number);
 }
 
 double

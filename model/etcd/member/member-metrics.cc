@@ -2,27 +2,16 @@
 #include "model/etcd/member/member-metrics.h"
 
 #include "model/etcd/metrics/families.h"
+#include "model/etcd/store/member-id.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>
-#include <array>
-#include <cinttypes>
-#include <cstdio>
 
 namespace etcdlab
 {
 
 namespace
 {
-
-/// types.ID.String: hexadecimal
-std::string
-Hex(raft::NodeId id)
-{
-    std::array<char, 17> text{};
-    std::snprintf(text.data(), text.size(), "%" PRIx64, id);
-    return text.data();
-}
 
 double
 Number(std::uint64_t value)
@@ -66,15 +55,15 @@ EtcdMetrics::Stop()
 void
 EtcdMetrics::Serve(const HttpServer::Respond& respond)
 {
-    RunAt(m_parts.cpu.Run(Now(), m_parts.config.cpu.scrape, "scrape"),
-          m_life.Guard([this, respond] {
-              auto page = MakePage();
-              ++m_scrapes;
-              const auto body = static_cast<std::uint64_t>(ETCD_GZIP_SHARE *
-                                                           static_cast<double>(page.TextBytes()));
-              respond(METRICS_HEAD_BYTES + static_cast<std::uint32_t>(ChunkedBodyBytes(body)),
-                      std::make_shared<MetricsResponse>(std::move(page)));
-          }));
+    RunAt(
+        m_parts.cpu.Run(Now(), m_parts.config.cpu.scrape, "scrape"), m_life.Guard([this, respond] {
+            auto page = MakePage();
+            ++m_scrapes;
+            const auto body =
+                static_cast<std::uint64_t>(ETCD_GZIP_SHARE * static_cast<double>(page.TextBytes()));
+            respond(METRICS_HEAD_BYTES + static_cast<std::uint32_t>(ChunkedBodyBytes(body)),
+                    std::make_shared<MetricsResponse>(std::move(page)));
+        }));
 }
 
 MetricPage
@@ -115,7 +104,7 @@ EtcdMetrics::AddServer(MetricPage& page) const
     page.Add("etcd_cluster_version", {{"cluster_version", std::string(version.name)}}, 1);
     page.Add("etcd_server_version", {{"server_version", std::string(version.release)}}, 1);
     page.Add("etcd_server_go_version", {{"server_go_version", "go1.19.8"}}, 1);
-    page.Add("etcd_server_id", {{"server_id", Hex(m_parts.id)}}, 1);
+    page.Add("etcd_server_id", {{"server_id", HexId(m_parts.id)}}, 1);
 }
 
 std::uint64_t
@@ -216,7 +205,7 @@ EtcdMetrics::AddPeers(MetricPage& page) const
     const auto some = [&page](const char* name, const char* label, raft::NodeId peer, auto value) {
         if (value > 0)
         {
-            page.Add(name, {{label, Hex(peer)}}, Number(value));
+            page.Add(name, {{label, HexId(peer)}}, Number(value));
         }
     };
     some("etcd_network_peer_received_bytes_total",
@@ -228,19 +217,19 @@ EtcdMetrics::AddPeers(MetricPage& page) const
     {
         if (member.id != m_parts.id)
         {
-            peers.emplace_back(Hex(member.id), member.id);
+            peers.emplace_back(HexId(member.id), member.id);
         }
     }
     std::sort(peers.begin(), peers.end());
     if (page.Has("etcd_network_known_peers"))
     {
-        page.Add("etcd_network_known_peers", {{"Local", Hex(m_parts.id)}}, Number(peers.size()));
+        page.Add("etcd_network_known_peers", {{"Local", HexId(m_parts.id)}}, Number(peers.size()));
     }
     for (const auto& [name, peer] : peers)
     {
         const auto& sent = streams.SentTo(peer);
         const bool active = streams.ActiveSince(peer).has_value();
-        const MetricLabels pair = {{"Local", Hex(m_parts.id)}, {"Remote", name}};
+        const MetricLabels pair = {{"Local", HexId(m_parts.id)}, {"Remote", name}};
         const auto losses = streams.Disconnects(peer);
         if (active || losses > 0)
         {
@@ -270,15 +259,15 @@ EtcdMetrics::AddSnapshots(MetricPage& page) const
     const auto& counters = m_parts.snapshots.Counters();
     for (const auto& [peer, count] : counters.sentTo)
     {
-        page.Add("etcd_network_snapshot_send_success", {{"To", Hex(peer)}}, Number(count));
+        page.Add("etcd_network_snapshot_send_success", {{"To", HexId(peer)}}, Number(count));
     }
     for (const auto& [peer, count] : counters.failedTo)
     {
-        page.Add("etcd_network_snapshot_send_failures", {{"To", Hex(peer)}}, Number(count));
+        page.Add("etcd_network_snapshot_send_failures", {{"To", HexId(peer)}}, Number(count));
     }
     for (const auto& [peer, count] : counters.receivedFrom)
     {
-        page.Add("etcd_network_snapshot_receive_success", {{"From", Hex(peer)}}, Number(count));
+        page.Add("etcd_network_snapshot_receive_success", {{"From", HexId(peer)}}, Number(count));
     }
 }
 

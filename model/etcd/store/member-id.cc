@@ -4,8 +4,7 @@
 #include <boost/uuid/detail/sha1.hpp>
 
 #include <algorithm>
-#include <array>
-#include <cstdio>
+#include <fmt/core.h>
 
 namespace etcdlab
 {
@@ -42,9 +41,7 @@ MemberId(const std::string& name)
 std::string
 HexId(std::uint64_t id)
 {
-    std::array<char, 17> text{};
-    std::snprintf(text.data(), text.size(), "%llx", static_cast<unsigned long long>(id));
-    return text.data();
+    return fmt::format("{:x}", id);
 }
 
 std::uint64_t

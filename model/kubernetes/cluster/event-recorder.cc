@@ -2,7 +2,7 @@
 #include "model/kubernetes/cluster/event-recorder.h"
 
 #include <algorithm>
-#include <array>
+#include <fmt/core.h>
 
 namespace etcdlab::kube
 {
@@ -28,14 +28,7 @@ constexpr std::uint32_t REPEAT_BYTES = 70;
 std::string
 Suffix(std::uint64_t count)
 {
-    constexpr std::string_view DIGITS = "0123456789abcdef";
-    std::string suffix(16, '0');
-    auto number = static_cast<std::uint64_t>(Now().count()) * 1000 + count % 1000;
-    for (auto digit = suffix.rbegin(); digit != suffix.rend(); ++digit, number >>= 4U)
-    {
-        *digit = DIGITS[number & 15U];
-    }
-    return suffix;
+    return fmt::format("{:016x}", static_cast<std::uint64_t>(Now().count()) * 1000 + count % 1000);
 }
 
 } // namespace

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
+#include <fmt/core.h>
 #include <limits>
 #include <set>
 
@@ -40,14 +40,8 @@ OpenMetricsFamily(const std::string& name, MetricType type)
 std::string
 Seconds(Duration time)
 {
-    std::array<char, 32> text{};
     const auto milliseconds = time.count() / 1'000'000; // what Prometheus stores
-    std::snprintf(text.data(),
-                  text.size(),
-                  "%lld.%03lld",
-                  static_cast<long long>(milliseconds / 1000),
-                  static_cast<long long>(milliseconds % 1000));
-    return text.data();
+    return fmt::format("{}.{:03}", milliseconds / 1000, milliseconds % 1000);
 }
 
 std::string
