@@ -4,6 +4,7 @@
 #include "analysis/yaml/scenario-file.h"
 #include "helper/scenario/document-format.h"
 #include "model/base/json-text.h"
+#include "model/base/unit-words.h"
 
 #include <algorithm>
 #include <cctype>
@@ -54,10 +55,7 @@ ResemblesOtherType(std::string text)
 {
     static const std::set<std::string> words = {
         "null", "true", "false", "yes", "no", "y", "n", "on", "off"};
-    for (char& c : text)
-    {
-        c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    }
+    text = AsciiLower(text);
     const auto hasOnly = [&text](const char* characters, std::size_t from) {
         return text.size() > from && text.find_first_not_of(characters, from) == std::string::npos;
     };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/document-format.h"
 
+#include "model/base/unit-words.h"
 #include "model/base/utf8.h"
 
 #include <algorithm>
@@ -11,17 +12,6 @@ namespace etcdlab
 
 namespace
 {
-
-std::string
-LowerCaseExtension(const std::filesystem::path& file)
-{
-    auto extension = file.extension().string();
-    for (char& c : extension)
-    {
-        c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-    }
-    return extension;
-}
 
 std::string_view
 WithoutLeadingSpace(std::string_view text)
@@ -125,14 +115,15 @@ ParseYamlSetting(std::string_view text, const std::string& label)
 bool
 HasYamlExtension(const std::filesystem::path& file)
 {
-    const auto extension = LowerCaseExtension(file);
+    const auto extension = AsciiLower(file.extension().string());
     return extension == ".yaml" || extension == ".yml";
 }
 
 bool
 IsYaml(std::string_view text, const std::string& label)
 {
-    return HasYamlExtension(label) || (LowerCaseExtension(label) != ".json" && LooksLikeYaml(text));
+    const auto extension = AsciiLower(std::filesystem::path(label).extension().string());
+    return HasYamlExtension(label) || (extension != ".json" && LooksLikeYaml(text));
 }
 
 ParsedDocument

@@ -5,6 +5,8 @@
 #include "model/base/contains.h"
 #include "model/kubernetes/api/resource-type.h"
 
+#include <boost/algorithm/string/join.hpp>
+
 #include <charconv>
 #include <set>
 #include <tuple>
@@ -28,17 +30,6 @@ NamesOf(const std::map<std::string, T>& map)
         names.push_back(name);
     }
     return names;
-}
-
-std::string
-Listed(const std::vector<std::string>& names)
-{
-    std::string text;
-    for (const auto& name : names)
-    {
-        text += (text.empty() ? "" : ", ") + name;
-    }
-    return text;
 }
 
 const std::vector<std::string> WITH_PODS = {
@@ -205,7 +196,8 @@ class ProfileChecker
         if (!hasPods && !object.pod.empty())
         {
             Fail(Below(at, "pod"),
-                 object.resource + " have no pods. These resources do: " + Listed(WITH_PODS));
+                 object.resource +
+                     " have no pods. These resources do: " + boost::join(WITH_PODS, ", "));
         }
         if (hasPods && !m_profile.pods.contains(object.pod))
         {
@@ -391,7 +383,8 @@ CheckStepKeys(const json& object,
 {
     if (step.verb.empty())
     {
-        document.Fail(at, "a step needs the key do: expected one of " + Listed(StepVerbs()));
+        document.Fail(at,
+                      "a step needs the key do: expected one of " + boost::join(StepVerbs(), ", "));
     }
     const auto& taken = TakenKeys(step.verb);
     auto all = taken.needed;
@@ -402,7 +395,7 @@ CheckStepKeys(const json& object,
         {
             document.Fail(Below(at, key),
                           "a step \"" + step.verb + "\" does not accept the key " + key +
-                              ". It accepts: " + Listed(all));
+                              ". It accepts: " + boost::join(all, ", "));
         }
     }
     for (const auto& key : taken.needed)

@@ -3,6 +3,7 @@
 
 #include "helper/scenario/document-format.h"
 #include "helper/scenario/document.h"
+#include "model/base/unit-words.h"
 #include "model/base/utf8.h"
 
 #include <boost/property_tree/xml_parser.hpp>
@@ -36,13 +37,6 @@ catch (const boost::property_tree::ptree_error&)
     return text;
 }
 
-std::string
-LowerCased(std::string text)
-{
-    std::ranges::transform(text, text.begin(), [](unsigned char c) { return std::tolower(c); });
-    return text;
-}
-
 /// GML is a list of keys, each with a number, a quoted string or another list in brackets
 /// (Himsolt 1997, "GML: A portable Graph File Format").
 class GmlReader
@@ -58,7 +52,7 @@ class GmlReader
     {
         Graph graph;
         std::vector<std::string> open; // the keys of the lists
-        for (auto key = LowerCased(Next()); !key.empty() || !open.empty(); key = LowerCased(Next()))
+        for (auto key = AsciiLower(Next()); !key.empty() || !open.empty(); key = AsciiLower(Next()))
         {
             if (key == "]" && !open.empty())
             {
@@ -201,7 +195,7 @@ ReadGraphMl(const std::string& text, const std::string& label)
         if (tag == "key")
         {
             const auto& name = names[attribute(key, "id")] =
-                LowerCased(attribute(key, "attr.name"));
+                AsciiLower(attribute(key, "attr.name"));
             defaults[attribute(key, "for")].attributes[name] = key.get("default", "");
         }
     }

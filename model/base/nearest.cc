@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/base/nearest.h"
 
+#include "model/base/unit-words.h"
+
 #include <algorithm>
 #include <numeric>
 #include <utility>
@@ -37,17 +39,6 @@ Distance(std::string_view a, std::string_view b)
     return above[b.size()];
 }
 
-std::string
-Lower(std::string_view text)
-{
-    std::string lower(text);
-    for (char& c : lower)
-    {
-        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    }
-    return lower;
-}
-
 /// Whether a text is a quantity or a version, such as "20ms" or "0.7.0". "05-disks" is a name.
 bool
 IsQuantityOrVersion(std::string_view text)
@@ -72,7 +63,7 @@ Nearest(std::string_view name, const std::vector<std::string>& known)
             continue;
         }
         const std::size_t distance = Distance(name, candidate);
-        const std::size_t folded = Distance(Lower(name), Lower(candidate));
+        const std::size_t folded = Distance(AsciiLower(name), AsciiLower(candidate));
         if (distance <= std::max<std::size_t>(1, longer / 3) && std::pair(distance, folded) < best)
         {
             best = {distance, folded};

@@ -6,6 +6,7 @@
 #include "model/base/nearest.h"
 #include "model/base/table-numbers.h"
 #include "model/base/table-reader.h"
+#include "model/base/unit-words.h"
 #include "model/base/utf8.h"
 
 #include <algorithm>
@@ -61,17 +62,6 @@ SeparatorOf(std::string_view text)
     return best;
 }
 
-std::string
-InLowerCase(std::string_view text)
-{
-    std::string lower(text);
-    for (char& c : lower)
-    {
-        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    }
-    return lower;
-}
-
 /// As UTF-8 without a byte order mark.
 /// @param converted holds the text if it had a mark; others are not copied
 /// @throws InputError if it is no text
@@ -116,7 +106,7 @@ HeaderWith(const std::vector<std::string>& names, std::string_view text)
         reader.Read([&](const TableRow& row) {
             const auto known =
                 std::count_if(row.cells.begin(), row.cells.end(), [&](const auto& cell) {
-                    return Contains(names, InLowerCase(cell));
+                    return Contains(names, AsciiLower(cell));
                 });
             if (known > most)
             {
@@ -216,7 +206,7 @@ ReadTableColumns(std::string_view text,
     std::size_t least = 0;
     for (const auto& name : names)
     {
-        if (std::ranges::count(header.row.cells, name, InLowerCase) > 1)
+        if (std::ranges::count(header.row.cells, name, AsciiLower) > 1)
         {
             throw InputError(label + ":" + std::to_string(header.row.line),
                              "expected one column \"" + name + "\", found several");
@@ -259,14 +249,13 @@ TableColumns::TableColumns(const std::vector<TableRow>& rows,
                            const std::string& label)
 {
     const auto isNeeded = [&needed](const auto& name) {
-        return Contains(needed, InLowerCase(name));
+        return Contains(needed, AsciiLower(name));
     };
     const auto header = std::find_if(rows.begin(), rows.end(), [&](const auto& row) {
         return std::any_of(row.cells.begin(), row.cells.end(), isNeeded);
     });
     const auto& found = header == rows.end() ? TableRow{1} : *header;
-    std::transform(
-        found.cells.begin(), found.cells.end(), std::back_inserter(m_names), InLowerCase);
+    std::transform(found.cells.begin(), found.cells.end(), std::back_inserter(m_names), AsciiLower);
     m_firstRow = static_cast<std::size_t>(header - rows.begin()) + 1;
     for (const auto& name : needed)
     {
@@ -289,7 +278,7 @@ TableColumns::FirstRow() const
 std::optional<std::size_t>
 TableColumns::Find(std::string_view name) const
 {
-    const auto found = std::find(m_names.begin(), m_names.end(), InLowerCase(name));
+    const auto found = std::find(m_names.begin(), m_names.end(), AsciiLower(name));
     return found == m_names.end()
                ? std::nullopt
                : std::optional(static_cast<std::size_t>(found - m_names.begin()));

@@ -3,9 +3,9 @@
 
 #include "analysis/output/text.h"
 #include "model/base/contains.h"
+#include "model/base/unit-words.h"
 
 #include <algorithm>
-#include <cctype>
 #include <numeric>
 
 namespace etcdlab::study
@@ -72,20 +72,11 @@ RunColumns()
 }
 
 std::string
-LowerCase(std::string text)
-{
-    std::transform(text.begin(), text.end(), text.begin(), [](unsigned char c) {
-        return static_cast<char>(std::tolower(c));
-    });
-    return text;
-}
-
-std::string
 TakeColumn(const std::string& name, std::vector<std::string>& taken)
 {
     auto column = name;
     const auto same = [&](const std::string& other) {
-        return LowerCase(other) == LowerCase(column);
+        return AsciiLower(other) == AsciiLower(column);
     };
     for (int i = 2; std::any_of(taken.begin(), taken.end(), same); ++i)
     {

@@ -22,9 +22,6 @@ inline const std::string WARNINGS_COLUMN = "warnings";
 /// The first and the last columns together. No plan may use their names.
 std::vector<std::string> RunColumns();
 
-/// For comparing column names: SQL ignores their case.
-std::string LowerCase(std::string text);
-
 /// A column's name that SQL tells from all that are taken: "n", or "n_2" beside "N". It is added to them.
 std::string TakeColumn(const std::string& name, std::vector<std::string>& taken);
 

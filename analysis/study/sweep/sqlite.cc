@@ -4,6 +4,8 @@
 #include "analysis/study/sweep/database-file.h"
 #include "model/base/json-text.h"
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include <fstream>
 #include <sqlite3.h>
 
@@ -36,12 +38,11 @@ LacksItsLog(const std::filesystem::path& path)
 std::string
 ImmutableUri(const std::filesystem::path& path)
 {
-    std::string uri = "file://";
-    for (const char c : std::filesystem::canonical(path).string())
-    {
-        uri += c == '%' ? "%25" : c == '?' ? "%3F" : c == '#' ? "%23" : std::string(1, c);
-    }
-    return uri + "?immutable=1";
+    auto escaped = std::filesystem::canonical(path).string();
+    boost::replace_all(escaped, "%", "%25");
+    boost::replace_all(escaped, "?", "%3F");
+    boost::replace_all(escaped, "#", "%23");
+    return "file://" + escaped + "?immutable=1";
 }
 
 } // namespace
@@ -246,12 +247,7 @@ Transaction::Commit()
 std::string
 SqlName(const std::string& name)
 {
-    std::string quoted = "\"";
-    for (const char c : name)
-    {
-        quoted += c == '"' ? "\"\"" : std::string(1, c);
-    }
-    return quoted + "\"";
+    return '"' + boost::replace_all_copy(name, "\"", "\"\"") + '"';
 }
 
 } // namespace etcdlab::study

@@ -11,6 +11,8 @@
 #include "model/base/errors.h"
 #include "model/base/json-text.h"
 
+#include <boost/algorithm/string/replace.hpp>
+
 namespace etcdlab::study
 {
 
@@ -99,12 +101,7 @@ std::string
 Listed(const std::vector<std::string>& names, const std::string& text)
 {
     return output::Join(names, ", ", [&text](const auto& name) {
-        std::string item;
-        for (const char c : text)
-        {
-            item += c == '$' ? SqlName(name) : std::string(1, c);
-        }
-        return item;
+        return boost::replace_all_copy(text, "$", SqlName(name));
     });
 }
 
