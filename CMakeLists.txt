@@ -14,7 +14,7 @@ set(ETCDLAB_STANDARD_HEADERS <algorithm> <chrono> <deque> <filesystem> <function
 set(ETCDLAB_PURE_FOLDERS
     model/base model/distribution model/raft model/storage model/etcd/store model/etcd/wire model/etcd/cpu model/etcd/metrics model/transport/balancer
     model/proxy/target-policy model/leader-policy model/workload model/fault model/monitoring/exposition model/kubernetes/api
-    model/kubernetes/profile helper/scenario helper/topology
+    model/kubernetes/profile helper/scenario helper/scenario/migrate helper/topology
     analysis/results analysis/check analysis/metric)
 set(ETCDLAB_SIMULATED_FOLDERS
     model/etcd model/etcd/peers model/etcd/server model/etcd/service model/etcd/member
@@ -22,7 +22,8 @@ set(ETCDLAB_SIMULATED_FOLDERS
     model/kubernetes model/kubernetes/api-server model/kubernetes/cluster model/kubernetes/connection model/kubernetes/release
     model/simulator model/client model/proxy model/monitoring helper helper/program analysis/run)
 set(ETCDLAB_STUDIES_FOLDERS
-    helper/schema analysis/stored analysis/closed-form analysis/process analysis/yaml analysis/output analysis/output/ladder
+    helper/schema analysis/migrate analysis/stored analysis/closed-form analysis/process analysis/yaml
+    analysis/output analysis/output/ladder
     analysis/input analysis/input/roster analysis/input/rtt analysis/real analysis/real/import
     analysis/report analysis/report/advice analysis/report/compare analysis/report/import analysis/report/review
     analysis/report/run analysis/report/sweep

@@ -49,7 +49,7 @@ case ${1:-} in
         ;;
     faults)
         names=$(cat model/fault/*.cc | tr -d '\n' | grep -oP 'Add(Process)?Fault\(\s*"\K[a-z-]+' | paste -sd '|')
-        builders='analysis/study/(change|swarm|advise)/|helper/program/|analysis/study/compare/clients\.cc|helper/scenario/older-defaults\.cc'
+        builders='analysis/study/(change|swarm|advise)/|helper/program/|analysis/study/compare/clients\.cc|helper/scenario/migrate/older-defaults\.cc'
         builders+='|analysis/report/run/next-questions\.cc|analysis/study/review/failures\.cc'
         # etcdctl has commands of the same names, and an outage has the reason "partition".
         namesakes='analysis/real/emulate/(process-faults|real-cluster)\.cc|analysis/results/outcomes\.h'

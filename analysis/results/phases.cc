@@ -107,6 +107,14 @@ HadFaults(const RunFacts& facts)
 }
 
 bool
+IsDisturbed(const RunFacts& facts)
+{
+    // Without the clients' view the verdict shows it, because only runs with faults are checked.
+    return HadFaults(facts) || (facts.clients ? facts.clients->bad > facts.clients->badWhileHealthy
+                                              : facts.outcomes && !facts.outcomes->verdict.empty());
+}
+
+bool
 HasOnlyLastingFaults(const RunFacts& facts)
 {
     return HadFaults(facts) && std::ranges::all_of(facts.faults, [&facts](const auto& fault) {

@@ -40,6 +40,9 @@ Window TimeInEffect(const LoggedFault& fault, const RunFacts& facts);
 /// Whether any fault had a target.
 bool HadFaults(const RunFacts& facts);
 
+/// Whether a run had faults, or bad requests outside its healthy phase.
+bool IsDisturbed(const RunFacts& facts);
+
 /// The measured requests: by phase, and then by their kind, which is PHASE_WRITES, PHASE_READS or PHASE_ALL.
 std::map<std::string, std::map<std::string, RequestList>> RequestsByPhase(const RunResult& result);
 

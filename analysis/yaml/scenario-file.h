@@ -2,7 +2,8 @@
 // Writes scenario files for people to read and edit, as YAML or JSON.
 #pragma once
 
-#include "helper/scenario/older-defaults.h"
+#include "helper/scenario/document.h"
+#include "helper/scenario/migrate/older-defaults.h"
 #include "helper/scenario/scenario.h"
 
 #include <nlohmann/json.hpp>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/distribution.h"
 
+#include "helper/scenario/migrate/older-defaults.h"
 #include "helper/scenario/modelled-versions.h"
 #include "model/base/json-text.h"
 #include "model/base/versions.h"
@@ -77,9 +78,7 @@ FollowKubernetesVersion(nlohmann::json& scenario, const std::string& text)
         known.push_back(name);
     }
     const auto version = NearestVersion(text, known).value_or("");
-    // Up to 0.6.0, only 1.37 chose its etcd.
-    const auto older = ReleaseIn(TextAt(scenario, "/defaults"));
-    if (etcdOf.contains(version) && (!older || *older > Release{0, 6, 0} || version == "1.37"))
+    if (etcdOf.contains(version) && HasEtcdOfKubernetes(scenario, version))
     {
         GiveOmitted(scenario["member"], {{"version", etcdOf.at(version)}});
     }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "helper/scenario/leaf-reader.h"
+#include "helper/scenario/migrate/older-defaults.h"
 
 #include <type_traits>
 
@@ -180,7 +181,7 @@ class JsonReader
         }
         if constexpr (std::is_same_v<T, CpuConfig>)
         {
-            LeafReader::UpdateOlderProfile(config);
+            UpdateOlderProfile(config);
         }
         reader.Finish();
     }

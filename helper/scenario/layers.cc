@@ -3,7 +3,7 @@
 
 #include "helper/scenario/composed-names.h"
 #include "helper/scenario/document-format.h"
-#include "helper/scenario/older-defaults.h"
+#include "helper/scenario/migrate/older-defaults.h"
 #include "helper/scenario/shipped.h"
 #include "helper/scenario/string-settings.h"
 #include "model/base/json-text.h"
@@ -48,7 +48,8 @@ NameInLinks(const json& links, const std::string& name)
     for (auto at = name.find('-'); at != name.npos && !links.contains(name);
          at = name.find('-', at + 1))
     {
-        if (auto reversed = name.substr(at + 1) + "-" + name.substr(0, at); links.contains(reversed))
+        if (auto reversed = name.substr(at + 1) + "-" + name.substr(0, at);
+            links.contains(reversed))
         {
             return reversed;
         }
@@ -350,7 +351,7 @@ class Loader
         }
         RestoreStrings(document, "", "");
         ComposeNames(document);
-        KeepPrivateLinks(document);
+        KeepPrivateLinks(document.value);
         Document merged;
         if (Gives(document.value, "extends"))
         {

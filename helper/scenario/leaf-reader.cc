@@ -463,24 +463,6 @@ LeafReader::StartFromProfile(const json& j, const std::string& at, CpuConfig& cp
 }
 
 void
-LeafReader::UpdateOlderProfile(CpuConfig& cpu)
-{
-    using namespace std::chrono_literals;
-    const CpuConfig server;
-    // Those of 0.4.0 to 0.6.0. One of them alone is a user's choice, such as a point of a sweep.
-    std::vector<std::pair<Duration CpuConfig::*, Duration>> stated = {
-        {&CpuConfig::request, 140us}, {&CpuConfig::message, 80us}, {&CpuConfig::apply, 18us}};
-    std::erase_if(stated, [&cpu](const auto& each) { return cpu.*each.first != each.second; });
-    if (cpu.profile == server.profile && stated.size() > 1)
-    {
-        for (const auto& [field, older] : stated)
-        {
-            cpu.*field = server.*field;
-        }
-    }
-}
-
-void
 LeafReader::ReadRtt(const json& j, const std::string& at, LinkConfig& link, bool hasDelay) const
 {
     const auto given = [&j](const char* key) { return j.contains(key) && !j.at(key).is_null(); };

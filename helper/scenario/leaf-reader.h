@@ -80,8 +80,6 @@ struct LeafReader
                                            const std::string& at,
                                            CpuConfig& cpu) const;
 
-    /// The costs of `server` belong to the model, but saved scenarios state those of their release.
-    static void UpdateOlderProfile(CpuConfig& cpu);
     /// Read a link's `rtt`, which is twice its `delay`. Exactly one of the two must be given, or at
     /// most one if the link has a delay already or its trace has one.
     void ReadRtt(const nlohmann::json& j,

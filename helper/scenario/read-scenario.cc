@@ -5,8 +5,8 @@
 #include "helper/scenario/distribution.h"
 #include "helper/scenario/json-reader.h"
 #include "helper/scenario/layers.h"
+#include "helper/scenario/migrate/older-defaults.h"
 #include "helper/scenario/modelled-versions.h"
-#include "helper/scenario/older-defaults.h"
 #include "helper/scenario/read-network-files.h"
 #include "model/base/json-text.h"
 
@@ -50,7 +50,7 @@ Read(Document document, const std::string& label, const std::vector<std::string>
         ApplySetting(document, setting);
     }
     InlineNetworkFiles(document);
-    AddOlderDefaults(document);
+    AddOlderDefaults(document.value);
     AddDistributionDefaults(document);
     UseModelledVersions(document);
     Scenario scenario;

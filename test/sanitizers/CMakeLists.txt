@@ -5,7 +5,7 @@
 set(core model/base model/raft model/storage model/etcd model/transport model/client model/proxy model/simulator)
 # analysis/process sets no memory limit when it is sanitized: the sanitizer reserves more address space than any limit allows.
 set(parsers helper/scenario analysis/yaml analysis/input model/monitoring analysis/real/import analysis/results analysis/stored
-    analysis/study/sweep analysis/study/advise analysis/process)
+    analysis/migrate analysis/study/sweep analysis/study/advise analysis/process)
 etcdlab_take_out(sources other_objects ${core} ${parsers})
 
 add_library(etcdlab-sanitized OBJECT EXCLUDE_FROM_ALL ${sources})

@@ -11,7 +11,7 @@ set(needed
     "analysis/results/text" "analysis/stored/reference" "analysis/closed-form/(closed-form|scenario-form|message-sizes|thesis-table)"
     # The reader of scenarios. It also checks their faults and profiles.
     "helper/scenario/(read-.+|.*document|layers|json-reader|leaf-reader|.*check.*|composed-names|modelled-versions)"
-    "helper/scenario/(scenario|scenario-network|document-format|string-settings|older-defaults|shipped|round-trips|trace-cells|distribution)"
+    "helper/scenario/(scenario|scenario-network|document-format|string-settings|migrate/.+|shipped|round-trips|trace-cells|distribution)"
     "model/fault/(fault-type|fault-traits|fault-checks|random-faults)" "model/kubernetes/(api/resource-type|profile/profile)")
 string(JOIN "|" but csv-rows progress-line replay-log recorded-series exponential lognormal pareto
        target-policy/pinned target-policy/round-robin stacked)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // `etcdlab compare --json`. The names and definitions in `figures` and `factors` were released before the
 // table of metrics, and stay as they are.
+#include "analysis/migrate/older-results.h"
 #include "analysis/report/compare/comparison-report.h"
 #include "analysis/report/verdict-words.h"
 #include "analysis/results/mean-interval.h"
@@ -20,7 +21,7 @@ using RunFigure = std::function<std::optional<double>(const Summary&)>;
 
 constexpr double MEGABYTE = 1e6;
 
-/// A figure of the outcomes, which 0.1.0 wrote only for runs with faults.
+/// A figure of the outcomes, if the run has them.
 RunFigure
 OfOutcomes(double (*figure)(const Outcomes&))
 {
@@ -29,12 +30,12 @@ OfOutcomes(double (*figure)(const Outcomes&))
     };
 }
 
-/// A figure that 0.1.0 never wrote.
+/// A figure of the traffic or the leader changes, if the run has them.
 RunFigure
-AfterFirstRelease(const RunFigure& figure)
+IfRecorded(const RunFigure& figure)
 {
     return [figure](const Summary& run) {
-        return run.facts.version == "0.1.0" ? std::nullopt : figure(run);
+        return HasTrafficAndLeaderChanges(run.facts) ? figure(run) : std::nullopt;
     };
 }
 
@@ -79,7 +80,7 @@ EventFigures()
          OfOutcomes([](const Outcomes& o) { return ToSeconds(o.writes.Longest()); })},
         {"all requests interrupted, s",
          OfOutcomes([](const Outcomes& o) { return ToSeconds(o.all.Total()); })},
-        {"changes of the leader", AfterFirstRelease(OfOutcomes([](const Outcomes& o) {
+        {"changes of the leader", IfRecorded(OfOutcomes([](const Outcomes& o) {
              return static_cast<double>(o.leaderChanges);
          }))},
         {"without a leader, s",
@@ -87,12 +88,11 @@ EventFigures()
         {"age of serializable reads, up to s", OfOutcomes(StaleSeconds)},
         {"traffic between members, MB", PeerMegabytes},
         {"traffic with clients, MB", ClientMegabytes},
-        {"bytes between sites per request", AfterFirstRelease([](const Summary& run) {
+        {"bytes between sites per request", IfRecorded([](const Summary& run) {
              return static_cast<double>(run.traffic.bytesBetweenSitesPerRequest);
          })},
-        {"price per million requests, $", AfterFirstRelease([](const Summary& run) {
-             return run.traffic.pricePerMillionRequests;
-         })}};
+        {"price per million requests, $",
+         IfRecorded([](const Summary& run) { return run.traffic.pricePerMillionRequests; })}};
     return figures;
 }
 

@@ -251,7 +251,7 @@ TimelinesPart(const NamedRuns& runs)
     bool anyDisturbed = false;
     for (const auto& [name, run] : runs)
     {
-        if (!run->summary.facts.clients) // A result before 0.7.0 would look undisturbed.
+        if (!run->summary.facts.clients) // Without their view, a run would look undisturbed.
         {
             return {};
         }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run/reported-run.h"
 
-#include "analysis/report/run/load-begin.h"
+#include "analysis/migrate/older-results.h"
 #include "analysis/report/run/run-clock.h"
 #include "analysis/results/json-node.h"
 #include "analysis/results/result-files.h"
@@ -9,10 +9,9 @@
 #include "analysis/stored/replications.h"
 #include "analysis/stored/saved-scenario.h"
 #include "analysis/study/sweep/run-row.h"
-#include "helper/scenario/older-defaults.h"
+#include "helper/scenario/migrate/older-defaults.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
-#include "model/base/contains.h"
 #include "model/base/json-text.h"
 
 #include <algorithm>
@@ -92,49 +91,6 @@ MeasuredOf(const Scenario& scenario, const fs::path& shipped)
         }
     }
     return groups;
-}
-
-/// Results before 0.5.0 do not record faults. The scenario tells those that were not random.
-std::vector<LoggedFault>
-PlannedFaults(const ReportedRun& run)
-{
-    const auto& facts = run.summary.facts;
-    const auto load = FirstMeasured(run.requests);
-    std::vector<LoggedFault> faults;
-    for (const auto& planned : run.scenario->faults)
-    {
-        const auto start =
-            planned.at +
-            (planned.since == "warmup" || load == run.requests.end() ? run.Begin() : load->start);
-        if (start >= facts.simulatedTime)
-        {
-            continue;
-        }
-        auto target = planned.Target() + planned.Link();
-        const auto leader = facts.outcomes ? LeaderAt(facts.outcomes->reigns, start) : "";
-        target = target.empty()                          ? "the cluster"
-                 : target == "leader" && !leader.empty() ? leader
-                                                         : target;
-        const bool ended = planned.Lasts() && start + *planned.Lasts() < facts.simulatedTime;
-        auto& fault = faults.emplace_back();
-        fault.record = {planned.type.name,
-                        target,
-                        start,
-                        ended ? std::optional(start + *planned.Lasts()) : std::nullopt};
-        fault.members.assign(Contains(run.scenario->AllMembers(), target) ? 1 : 0, target);
-        for (const auto& change :
-             facts.outcomes ? facts.outcomes->memberChanges : std::vector<MemberChange>{})
-        {
-            if (change.change == planned.type.name && change.start == start)
-            {
-                fault.record = {change.change, change.member, start, change.end, change.result};
-            }
-        }
-    }
-    std::stable_sort(faults.begin(), faults.end(), [](const auto& a, const auto& b) {
-        return a.record.start < b.record.start;
-    });
-    return faults;
 }
 
 bool
@@ -276,9 +232,9 @@ ReadReportedRun(const fs::path& result)
         const auto path = directory / "lines.csv";
         run.lines = ParseLines(ReadFile(path), path);
     }
-    if (run.scenario && run.summary.facts.faults.empty())
+    if (run.scenario)
     {
-        run.summary.facts.faults = PlannedFaults(run);
+        AddPlannedFaults(run.summary.facts, *run.scenario, run.requests);
     }
     return run;
 }

@@ -15,7 +15,7 @@ namespace etcdlab::report
 
 /// The simulated time that is shown as 0. A user's own program schedules its events in simulated time,
 /// so its results keep that clock.
-/// @param requests only needed for results before 0.7.0
+/// @param requests only needed if the facts have no `loadBegin`
 inline Duration
 ClockZero(const RunFacts& facts, const std::vector<RequestRecord>& requests)
 {

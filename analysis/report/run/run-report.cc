@@ -14,7 +14,7 @@
 #include "analysis/report/warning-words.h"
 #include "analysis/results/mean-interval.h"
 #include "analysis/results/phases.h"
-#include "helper/scenario/older-defaults.h"
+#include "helper/scenario/migrate/older-defaults.h"
 #include "model/base/precondition.h"
 
 namespace etcdlab::report

@@ -13,7 +13,7 @@
 #include "analysis/results/phases.h"
 #include "analysis/results/text.h"
 #include "analysis/study/compare/figures.h"
-#include "helper/scenario/older-defaults.h"
+#include "helper/scenario/migrate/older-defaults.h"
 #include "model/base/contains.h"
 
 #include <algorithm>

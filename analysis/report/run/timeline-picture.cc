@@ -162,7 +162,7 @@ ControllersRow(const Summary& run)
             RowTotal("except", periods, ClockZero(run.facts, {}))};
 }
 
-/// Results before 0.7.0 have none.
+/// Empty if the run has no timelines.
 std::vector<TimelineRow>
 TimelineRows(const Summary& run)
 {

@@ -3,7 +3,7 @@
 #include "analysis/closed-form/explain.h"
 #include "analysis/output/text.h"
 #include "analysis/study/change/rules.h"
-#include "helper/scenario/older-defaults.h"
+#include "helper/scenario/migrate/older-defaults.h"
 #include "model/base/contains.h"
 
 #include <algorithm>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/compare/comparison.h"
 
+#include "analysis/migrate/older-results.h"
 #include "analysis/output/text.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
@@ -129,11 +130,8 @@ ContendersOf(const std::vector<Side>& sides)
         }
         for (auto run : seeds)
         {
-            if (!run.facts.conditions && scenario) // a result from before 0.7.0
-            {
-                run.facts.conditions = ConditionsOf(*scenario);
-            }
-            contender.runs.emplace(contender.runs.size(), ReadingsOf(std::move(run)));
+            UpgradeSummary(run, scenario); // a copy, because `compare --json` prints what was saved
+            contender.runs.emplace(contender.runs.size(), ReadingsOf(run));
         }
     }
     if (!all.empty() && all.front().keys == VARIED_FAULT)

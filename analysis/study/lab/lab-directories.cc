@@ -2,6 +2,7 @@
 #include "analysis/study/lab/lab-directories.h"
 
 #include "analysis/input/roster/roster.h"
+#include "analysis/migrate/lab-editions.h"
 #include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/study/lab/lab-mistakes.h"
@@ -10,10 +11,8 @@
 #include "analysis/study/lab/typed-answers.h"
 #include "analysis/yaml/short-scenario.h"
 #include "helper/scenario/document.h"
-#include "helper/scenario/older-defaults.h"
 #include "model/base/errors.h"
 #include "model/base/json-text.h"
-#include "model/base/versions.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -229,38 +228,6 @@ ReceiptFor(const LabOptions& options, const Lab& lab, const Submission& work)
     return receipt;
 }
 
-/// A lab's task and criteria, without the paths of its scenarios, which depend on where it is.
-nlohmann::json
-ContentOfLab(const fs::path& file)
-{
-    auto content = ParseDocument(ReadInputFile(file), file.string()).value.flatten();
-    std::erase_if(content.get_ref<nlohmann::json::object_t&>(),
-                  [](const auto& value) { return value.first.ends_with("/scenario"); });
-    return content;
-}
-
-/// Teachers copy built-in labs. A copy from an earlier release needs that release's defaults.
-/// @return the latest release with such a lab; empty if it is this one, or if there is none
-std::string
-ReleaseOfCopy(const Lab& lab)
-{
-    const auto content = ContentOfLab(lab.file);
-    const auto hasCopy = [&](const fs::path& labs) {
-        const auto file = labs / lab.name / "lab.json";
-        return fs::exists(file) && ContentOfLab(file) == content;
-    };
-    std::optional<Release> latest;
-    for (const auto& entry : fs::directory_iterator(LabsDirectory({})))
-    {
-        if (const auto release = ReleaseIn(entry.path().filename().string());
-            release && hasCopy(entry))
-        {
-            latest = std::max(latest, release);
-        }
-    }
-    return latest && !hasCopy(LabsDirectory({})) ? Format(*latest) : "";
-}
-
 /// Whether a student is asked this mark's question for the first time. A file in his directory
 /// keeps what he was asked. Where it cannot be written, he gets the reasons.
 bool
@@ -280,51 +247,15 @@ IsFirstTry(const fs::path& directory, const std::string& what)
 
 } // namespace
 
-std::string
-ReleaseOfWork(const std::filesystem::path& directory)
-{
-    using Pointer = nlohmann::json::json_pointer;
-    try
-    {
-        const auto given = ParseDocument(ReadInputFile(directory / "given.json"), "").value;
-        if (given.contains("defaults") && given["defaults"].is_string())
-        {
-            const auto named = given["defaults"].get<std::string>();
-            return ReleaseIn(named) ? named : AssigningRelease();
-        }
-        // Before 0.5.0 it names no release. Processors have had profiles since 0.4.0.
-        if (given.contains(Pointer("/member/cpu/cores")))
-        {
-            return given.contains(Pointer("/member/cpu/profile")) ? "0.4.0" : "0.1.0";
-        }
-    }
-    catch (const InputError&)
-    {
-        // The marks name what is wrong with the file, if they need it.
-    }
-    return AssigningRelease();
-}
-
 Lab
 LabOfRelease(const std::filesystem::path& labs, const Lab& lab, const std::string& release)
 {
-    std::map<Release, std::filesystem::path> editions;
-    for (const auto& entry : std::filesystem::directory_iterator(LabsDirectory(labs)))
-    {
-        const auto last = ReleaseIn(entry.path().filename().string());
-        const auto file = entry.path() / lab.name / "lab.json";
-        if (last && std::filesystem::exists(file))
-        {
-            editions[*last] = file;
-        }
-    }
-    const auto handedOutBy = ReleaseIn(release).value();
-    const auto edition = editions.lower_bound(handedOutBy);
+    const auto edition = FindLabEdition(LabsDirectory(labs), lab.name, release);
     auto handedOut =
-        edition == editions.end() ? lab : ReadLab(ReadInputFile(edition->second), edition->second);
-    std::ranges::copy(SettingsOfRelease(release), std::back_inserter(handedOut.settings));
+        edition.file.empty() ? lab : ReadLab(ReadInputFile(edition.file), edition.file);
+    std::ranges::copy(edition.settings, std::back_inserter(handedOut.settings));
     handedOut.release = release;
-    handedOut.countsFailures = handedOutBy >= Release{0, 4, 0};
+    handedOut.countsFailures = edition.countsFailures;
     return handedOut;
 }
 
@@ -343,7 +274,7 @@ StartLab(const LabOptions& options)
 {
     const auto labs = ReadLabs(options.labs);
     auto lab = FindLab(labs, options.lab);
-    if (const auto release = ReleaseOfCopy(lab); !release.empty())
+    if (const auto release = ReleaseOfCopy(LabsDirectory({}), lab.name, lab.file); !release.empty())
     {
         lab = LabOfRelease(options.labs, lab, release);
     }

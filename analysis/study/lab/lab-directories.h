@@ -13,15 +13,7 @@
 namespace etcdlab::study
 {
 
-/// The release that handed out a student's directory; this one if the directory does not tell.
-std::string ReleaseOfWork(const std::filesystem::path& directory);
-
-/**
- * A lab as a release handed it out. A directory of labs may have folders with a release's number.
- * Such a folder keeps the labs of that release, and of those before it, that have changed since.
- *
- * @param labs as for ReadLabs
- */
+/// A lab as a release handed it out. @param labs as for ReadLabs
 Lab LabOfRelease(const std::filesystem::path& labs, const Lab& lab, const std::string& release);
 
 /// A sentence about work without given.json. @param hasStudent whether its student is known

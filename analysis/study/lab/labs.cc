@@ -9,7 +9,7 @@
 #include "analysis/study/sweep/expression.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/layers.h"
-#include "helper/scenario/older-defaults.h"
+#include "helper/scenario/migrate/older-defaults.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/json-text.h"

@@ -3,9 +3,9 @@
 
 #include "analysis/input/name-key.h"
 #include "analysis/input/plan-reader.h"
+#include "analysis/migrate/lab-editions.h"
 #include "analysis/output/checksum.h"
 #include "analysis/output/text.h"
-#include "analysis/study/lab/lab-directories.h"
 #include "model/base/json-text.h"
 #include "model/base/regular-expression.h"
 #include "model/base/versions.h"
@@ -130,14 +130,10 @@ Submission::NamesRelease() const
 std::string
 Submission::Release() const
 {
-    if (m_saved.empty())
-    {
-        return ReleaseOfWork(m_directory);
-    }
     try
     {
-        const auto document = DocumentIn(m_saved);
-        const auto named = PlanReader(document, "").Text("release");
+        const auto named = m_saved.empty() ? ReleaseOfWork(m_directory)
+                                           : PlanReader(DocumentIn(m_saved), "").Text("release");
         return ReleaseIn(named) ? named : AssigningRelease();
     }
     catch (const InputError&)

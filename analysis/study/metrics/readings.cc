@@ -24,41 +24,6 @@ constexpr double BOUNDS_P99 = 368;
 /// A run's own interval needs a request for each of its batches.
 constexpr double BOUNDS_MEAN = 20;
 
-/// Results before 0.7.0 have no phases. Without faults, an operation that is alone in its kind is one.
-void
-AddHealthyPhase(Summary& run)
-{
-    std::map<std::string, std::vector<std::string>> operations;
-    for (const auto& [operation, byMember] : run.latency)
-    {
-        RequestRecord request;
-        request.operation = operation;
-        if (IsWrite(request) || IsRead(request))
-        {
-            operations[IsWrite(request) ? PHASE_WRITES : PHASE_READS].push_back(operation);
-        }
-    }
-    for (const auto& [kind, names] : operations)
-    {
-        if (names.size() == 1)
-        {
-            run.phases[HEALTHY_PHASE][kind] = {run.latency[names[0]][ALL_MEMBERS], run.failed};
-            if (auto& known = run.facts.intervals; known && known->latency.contains(names[0]))
-            {
-                known->phases[HEALTHY_PHASE][kind] = known->latency.at(names[0]);
-            }
-        }
-    }
-}
-
-bool
-IsDisturbed(const RunFacts& facts)
-{
-    // Results before 0.5.0 do not list their faults, but only runs with faults were checked.
-    return HadFaults(facts) || (facts.clients ? facts.clients->bad > facts.clients->badWhileHealthy
-                                              : facts.outcomes && !facts.outcomes->verdict.empty());
-}
-
 /// Two standard deviations of a value that is proportional to a Poisson count.
 double
 CountingError(double value, std::uint64_t count)
@@ -367,7 +332,7 @@ class MetricReader
     Reading Throughput(const std::string& path, double value) const
     {
         auto reading = Pace(WithInterval(path, value));
-        // More API servers have more requests in flight. Results before 0.6.0 list only their silences.
+        // More API servers have more requests in flight. Each has an entry in `silences`.
         reading.basis =
             m_conditions.isClosedLoop ? static_cast<double>(m_outcomes.silences.size()) : 0;
         return reading;
@@ -395,12 +360,8 @@ class MetricReader
 } // namespace
 
 RunReadings
-ReadingsOf(Summary run, const std::vector<MetricInfo>& further)
+ReadingsOf(const Summary& run, const std::vector<MetricInfo>& further)
 {
-    if (run.phases.empty() && !IsDisturbed(run.facts))
-    {
-        AddHealthyPhase(run);
-    }
     RunReadings readings{.facts = run.facts};
     for (const auto& [metric, values] : run.metrics)
     {

@@ -64,7 +64,7 @@ struct RunReadings
 using Runs = std::map<std::uint64_t, RunReadings>;
 
 /// Read the metrics of the table, the registered ones and further ones, as far as the run has them.
-RunReadings ReadingsOf(Summary run, const std::vector<MetricInfo>& further = {});
+RunReadings ReadingsOf(const Summary& run, const std::vector<MetricInfo>& further = {});
 
 /// Those of the runs that have the metric.
 std::vector<Reading> ReadingsIn(const Runs& runs, const MetricInfo& metric);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/regrow.h"
 
+#include "analysis/migrate/older-sweeps.h"
 #include "analysis/output/checksum.h"
 #include "analysis/output/text.h"
 #include "analysis/study/sweep/columns.h"
@@ -232,7 +233,11 @@ Regrow(const Database& database,
        const std::string& scenario,
        const RegrowOptions& options)
 {
-    database.HasTable("empty_cells") ? MakeOtherTables(database) : MigrateSweepTables(database);
+    if (!database.HasTable("empty_cells"))
+    {
+        database.Execute(UPGRADE_RUNS_SQL);
+    }
+    MakeOtherTables(database);
     const auto oldMetrics = StoredMetrics(database);
     SweepPlan columns;
     columns.parameters = plan.parameters;

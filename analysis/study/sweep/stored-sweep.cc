@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/stored-sweep.h"
 
+#include "analysis/migrate/older-results.h"
 #include "analysis/output/text.h"
 #include "analysis/results/result-tables.h"
 #include "analysis/study/sweep/columns.h"
@@ -406,6 +407,7 @@ ReadReportedSweep(const fs::path& path)
                          "summary.json",
                          [&](auto replication, const auto& text) {
                              runs[replication] = ParseSummary(text, path);
+                             UpgradeSummary(runs[replication]);
                          });
             return runs;
         };

@@ -79,10 +79,10 @@ RunsAt(const ReportedSweep& sweep, const ReportedPoint& point)
         columns.push_back(ColumnMetric(sweep, column));
     }
     Runs runs;
-    for (auto& [replication, summary] :
+    for (const auto& [replication, summary] :
          sweep.summariesAt ? sweep.summariesAt(point) : std::map<std::uint64_t, Summary>())
     {
-        runs[replication] = ReadingsOf(std::move(summary), columns);
+        runs[replication] = ReadingsOf(summary, columns);
     }
     for (std::size_t column = 0; column < columns.size(); ++column)
     {

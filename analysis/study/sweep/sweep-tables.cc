@@ -86,17 +86,6 @@ MakeOtherTables(const Database& database)
                      "PRIMARY KEY (point, replication, metric)) WITHOUT ROWID");
 }
 
-void
-MigrateSweepTables(const Database& database)
-{
-    MakeOtherTables(database);
-    database.Execute("UPDATE runs SET status = 'ok', message = '' WHERE status = 'failed' AND "
-                     "(message LIKE 'summary.json has no %' OR message LIKE '%.csv has no %' OR "
-                     "message LIKE 'the run has no %.csv: %' OR "
-                     "message LIKE 'expected a number or a text in summary.json at %' OR "
-                     "message LIKE 'expected numbers in %.csv, column %')");
-}
-
 std::string
 Listed(const std::vector<std::string>& names, const std::string& text)
 {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The tables of a sweep's file, and what becomes of those that earlier versions wrote.
+// The tables of a sweep's file.
 #pragma once
 
 #include "analysis/study/sweep/plan.h"
@@ -33,14 +33,6 @@ void MakeRunsTable(const Database& database, const std::vector<std::string>& col
 
 /// Make the tables `kept`, `empty_cells` and `aside`, where an earlier version's file has none.
 void MakeOtherTables(const Database& database);
-
-/**
- * Bring a file of an earlier version up to date. 0.1.0 wrote no `kept`, and no version up to 0.4.0
- * wrote `empty_cells`: a run that lacked a metric was recorded as failed, and its other metrics were
- * lost. Such a run becomes an ok one of which no metric is known yet. A file that is up to date stays
- * as it is.
- */
-void MigrateSweepTables(const Database& database);
 
 /// The columns of the table `runs`, in their order.
 std::vector<std::string> RunsColumns(const SweepPlan& plan,

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "helper/scenario/older-defaults.h"
+#include "helper/scenario/migrate/older-defaults.h"
 
 #include "model/base/versions.h"
+
+#include <boost/algorithm/string/classification.hpp>
+#include <boost/algorithm/string/split.hpp>
 
 #include <algorithm>
 #include <array>
@@ -57,12 +60,28 @@ NamedRelease(const nlohmann::json& scenario)
     return ReleaseIn(named.is_string() ? named.get<std::string>() : "");
 }
 
+/// The keys of a path in OlderDefaults.
+std::vector<std::string>
+KeysOfPath(const std::string& path)
+{
+    std::vector<std::string> keys;
+    boost::split(keys, path, boost::is_any_of("/"));
+    keys.erase(keys.begin());
+    return keys;
+}
+
+bool
+HasValue(const nlohmann::json& block, const char* key)
+{
+    return block.contains(key) && !block.at(key).is_null();
+}
+
 /// The objects that a scenario has at a place.
 std::vector<nlohmann::json*>
 BlocksAt(nlohmann::json& scenario, const char* pointer)
 {
     std::vector<nlohmann::json*> blocks = {&scenario};
-    for (const auto& key : Keys(pointer))
+    for (const auto& key : KeysOfPath(pointer))
     {
         for (auto* block : std::exchange(blocks, {}))
         {
@@ -91,7 +110,7 @@ void
 GiveUnlessGiven(nlohmann::json& block, const OlderDefault& older)
 {
     auto* value = &block;
-    for (const auto& key : Keys(older.setting))
+    for (const auto& key : KeysOfPath(older.setting))
     {
         if (!value->is_object() && !value->is_null())
         {
@@ -108,14 +127,14 @@ GiveUnlessGiven(nlohmann::json& block, const OlderDefault& older)
 } // namespace
 
 void
-AddOlderDefaults(Document& document)
+AddOlderDefaults(nlohmann::json& scenario)
 {
-    const auto release = NamedRelease(document.value);
+    const auto release = NamedRelease(scenario);
     for (const auto& older : OlderDefaults())
     {
-        if (release && *release < older.changedIn && !IsInherited(document.value, older))
+        if (release && *release < older.changedIn && !IsInherited(scenario, older))
         {
-            for (auto* block : BlocksAt(document.value, older.block))
+            for (auto* block : BlocksAt(scenario, older.block))
             {
                 if (older.type == nullptr ||
                     (block->contains("type") && block->at("type") == older.type))
@@ -128,9 +147,8 @@ AddOlderDefaults(Document& document)
 }
 
 void
-KeepPrivateLinks(Document& document)
+KeepPrivateLinks(nlohmann::json& scenario)
 {
-    auto& scenario = document.value;
     const auto has = [&scenario](const char* key) { return scenario.contains(key); };
     if (!std::ranges::all_of(std::array{"accounting", "default_link", "member_overrides"}, has))
     {
@@ -138,13 +156,38 @@ KeepPrivateLinks(Document& document)
     }
     for (auto* link : BlocksAt(scenario, "/links/*"))
     {
-        const auto gives = [link](const char* key) { return Gives(*link, key); };
+        const auto gives = [link](const char* key) { return HasValue(*link, key); };
         if (std::ranges::all_of(std::array{"delay", "rate", "queue", "loss", "jitter"}, gives) &&
             !gives("shared"))
         {
             (*link)["shared"] = false;
         }
     }
+}
+
+void
+UpdateOlderProfile(CpuConfig& cpu)
+{
+    using namespace std::chrono_literals;
+    const CpuConfig server;
+    // Those of 0.4.0 to 0.6.0. One of them alone is a user's choice, such as a point of a sweep.
+    std::vector<std::pair<Duration CpuConfig::*, Duration>> stated = {
+        {&CpuConfig::request, 140us}, {&CpuConfig::message, 80us}, {&CpuConfig::apply, 18us}};
+    std::erase_if(stated, [&cpu](const auto& each) { return cpu.*each.first != each.second; });
+    if (cpu.profile == server.profile && stated.size() > 1)
+    {
+        for (const auto& [field, older] : stated)
+        {
+            cpu.*field = server.*field;
+        }
+    }
+}
+
+bool
+HasEtcdOfKubernetes(const nlohmann::json& scenario, const std::string& version)
+{
+    const auto release = NamedRelease(scenario);
+    return !release || *release > Release{0, 6, 0} || version == "1.37";
 }
 
 bool
@@ -161,7 +204,7 @@ HasDefaultLoad(const nlohmann::json& scenario)
     const auto workload = scenario.value("workload", nlohmann::json());
     return (!release || *release > Release{0, 6, 0}) &&
            std::ranges::none_of(std::array{"rate", "concurrency", "think_time", "count"},
-                                [&workload](const char* key) { return Gives(workload, key); });
+                                [&workload](const char* key) { return HasValue(workload, key); });
 }
 
 std::vector<std::string>

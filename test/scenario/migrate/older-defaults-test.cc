@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "helper/scenario/older-defaults.h"
+#include "helper/scenario/migrate/older-defaults.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <gtest/gtest.h>
