@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Today's program opens the specimens of all releases, and is built with the C++ of the manual of 0.7.0.
-etcdlab_script_test(Releases system ${CMAKE_CURRENT_SOURCE_DIR}/open.py ${program})
+add_executable(reread reread.cc)
+target_link_libraries(reread PRIVATE ${ETCDLAB_PURE_PARTS} ${ETCDLAB_STUDIES_PARTS})
+target_compile_options(reread PRIVATE -O0)
+add_dependencies(default-tests reread)
+etcdlab_script_test(Releases system ${CMAKE_CURRENT_SOURCE_DIR}/open.py ${program} $<TARGET_FILE:reread>)
 
 set(objects)
 foreach(part ${ETCDLAB_ALL_PARTS})
