@@ -167,6 +167,7 @@ find_package(SQLite3 REQUIRED)
 if(NOT TARGET SQLite3::SQLite3) # the name that newer versions of CMake ask for
     add_library(SQLite3::SQLite3 ALIAS SQLite::SQLite3)
 endif()
+find_library(SQLITECPP_LIBRARY SQLiteCpp REQUIRED)
 find_library(YAML_LIBRARY yaml REQUIRED)
 find_package(GTest QUIET)
 
@@ -179,7 +180,7 @@ if(NOT ETCDLAB_SANITIZE)
 endif()
 
 add_library(etcdlab-studies OBJECT ${ETCDLAB_STUDIES})
-target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure SQLite3::SQLite3 ${YAML_LIBRARY})
+target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure ${SQLITECPP_LIBRARY} SQLite3::SQLite3 ${YAML_LIBRARY})
 target_compile_options(etcdlab-studies PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab-studies PRIVATE ${ETCDLAB_STANDARD_HEADERS} <fmt/core.h>)
 
@@ -210,7 +211,7 @@ add_library(etcdlab-main STATIC analysis/app/cli/own-main.cc $<TARGET_OBJECTS:et
             $<TARGET_OBJECTS:etcdlab-analysis> $<TARGET_OBJECTS:etcdlab-commands>)
 target_include_directories(etcdlab-main PRIVATE $<TARGET_PROPERTY:etcdlab-studies,INCLUDE_DIRECTORIES>)
 set(ETCDLAB_MAIN_NEEDS)
-foreach(needed SQLite3::SQLite3 ${YAML_LIBRARY} ${ETCDLAB_ALLOCATOR})
+foreach(needed ${SQLITECPP_LIBRARY} SQLite3::SQLite3 ${YAML_LIBRARY} ${ETCDLAB_ALLOCATOR})
     if(TARGET ${needed})
         get_target_property(needed ${needed} LOCATION)
     endif()

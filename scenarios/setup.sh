@@ -19,10 +19,11 @@ set -euo pipefail
 build=(
     g++ cmake ninja-build        # the tools
     libns3-dev ns3               # ns-3; its CMake files name a program of the second package
-    libgsl-dev libxml2-dev libsqlite3-dev # ns-3's libraries do not link without, and do not depend on them; sweeps keep results in SQLite
+    libgsl-dev libxml2-dev libsqlite3-dev # ns-3's libraries do not link without, and do not depend on them
     libboost-dev nlohmann-json3-dev
     libcli11-dev                 # command lines with subcommands and help
     libfmt-dev                   # formats text
+    libsqlitecpp-dev             # sweeps keep their results in SQLite
     libyaml-dev                  # YAML scenarios and plans
     libutf8proc-dev              # accents and capitals in names
     libmimalloc-dev              # small objects in half of glibc's time

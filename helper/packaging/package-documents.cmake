@@ -96,7 +96,7 @@ The web app, etcdlab.html, contains the notices of its own parts. Search its HTM
 
 The programs and the manual contain parts of the following packages. Their copyright files follow.
 ")
-set(packages libns3-dev nlohmann-json3-dev libcli11-dev libfmt-dev ${manual_packages})
+set(packages libns3-dev nlohmann-json3-dev libcli11-dev libsqlitecpp-dev libfmt-dev ${manual_packages})
 if(EXISTS ${prefix}/libexec/etcdlab/etcdlab-client AND NOT final STREQUAL ".") # the archive leaves that program out
     list(APPEND packages libgrpc++-dev libprotobuf-dev libabsl-dev)
 endif()

@@ -9,8 +9,8 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${patches})
 # The trees that patches may touch are compiled once more, with an object of its own for each file that one does touch.
 etcdlab_take_out(sources other_objects model/raft model/storage model/etcd)
 add_library(etcdlab-mutable OBJECT EXCLUDE_FROM_ALL ${sources})
-target_link_libraries(etcdlab-mutable PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json etcdlab-ns3 SQLite3::SQLite3
-                      fmt::fmt ${UTF8PROC_LIBRARY} ${YAML_LIBRARY} ${ETCDLAB_ALLOCATOR})
+target_link_libraries(etcdlab-mutable PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json etcdlab-ns3
+                      ${SQLITECPP_LIBRARY} SQLite3::SQLite3 fmt::fmt ${UTF8PROC_LIBRARY} ${YAML_LIBRARY} ${ETCDLAB_ALLOCATOR})
 target_precompile_headers(etcdlab-mutable PRIVATE ${PROJECT_SOURCE_DIR}/model/ns3-headers.h)
 etcdlab_join_by_folder(etcdlab-mutable model/etcd)
 

@@ -9,8 +9,8 @@ set(parsers helper/scenario analysis/yaml analysis/input model/monitoring analys
 etcdlab_take_out(sources other_objects ${core} ${parsers})
 
 add_library(etcdlab-sanitized OBJECT EXCLUDE_FROM_ALL ${sources})
-target_link_libraries(etcdlab-sanitized PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json etcdlab-ns3 SQLite3::SQLite3
-                      fmt::fmt ${UTF8PROC_LIBRARY} ${YAML_LIBRARY})
+target_link_libraries(etcdlab-sanitized PUBLIC etcdlab-flags Boost::headers nlohmann_json::nlohmann_json etcdlab-ns3
+                      ${SQLITECPP_LIBRARY} SQLite3::SQLite3 fmt::fmt ${UTF8PROC_LIBRARY} ${YAML_LIBRARY})
 target_compile_options(etcdlab-sanitized PRIVATE -Og -g1)
 etcdlab_sanitize(etcdlab-sanitized PUBLIC address,undefined)
 target_precompile_headers(etcdlab-sanitized PRIVATE ${PROJECT_SOURCE_DIR}/model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})

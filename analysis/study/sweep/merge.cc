@@ -97,9 +97,9 @@ CommonPlan::Open(const fs::path& file) const
         return OpenSweep(file);
     }
     auto copy = OpenSweep(file).TemporaryCopy();
-    Transaction transaction(copy);
+    auto transaction = BeginTransaction(copy);
     Give(copy, file);
-    transaction.Commit();
+    transaction.commit();
     return copy;
 }
 
@@ -188,9 +188,9 @@ Cells
 ReadRow(const Statement& query)
 {
     Cells row;
-    for (int i = 0; i < query.Columns(); ++i)
+    for (int i = 0; i < query.getColumnCount(); ++i)
     {
-        row[query.Name(i)] = query.Value(i);
+        row[query.getColumnName(i)] = query.Value(i);
     }
     return row;
 }
@@ -317,9 +317,9 @@ class Merger
     void Put(const Cells& row, std::uint64_t& count)
     {
         std::vector<Json> values;
-        for (int i = 0; i < m_find.Columns(); ++i)
+        for (int i = 0; i < m_find.getColumnCount(); ++i)
         {
-            values.push_back(row.at(m_find.Name(i)));
+            values.push_back(row.at(m_find.getColumnName(i)));
         }
         m_put.Bind(values).Step();
         ++count;
@@ -328,7 +328,7 @@ class Merger
     /// Copy a table that earlier versions may not have written.
     void Copy(const Database& from, const std::string& table, const std::string& sql) const
     {
-        if (!from.HasTable(table))
+        if (!from.tableExists(table))
         {
             return;
         }
@@ -337,7 +337,7 @@ class Merger
         while (rows.Step())
         {
             std::vector<Json> values;
-            for (int i = 0; i < rows.Columns(); ++i)
+            for (int i = 0; i < rows.getColumnCount(); ++i)
             {
                 values.push_back(rows.Value(i));
             }
@@ -417,8 +417,8 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const Sweep
     }
     try
     {
-        const Database database(out, Database::Mode::WRITE);
-        Transaction transaction(database);
+        Database database(out, Database::Mode::WRITE);
+        auto transaction = BeginTransaction(database);
         if (fresh)
         {
             MakeLike(database, parts.front());
@@ -434,7 +434,7 @@ MergeSweeps(const fs::path& out, const std::vector<fs::path>& parts, const Sweep
             NoteEarlierBuild(database, BuildOf(source));
         }
         ForgetFilledCells(database);
-        transaction.Commit();
+        transaction.commit();
         Vacuum(database);
         return counts;
     }

@@ -26,7 +26,7 @@ StoredSchedule(const Database& database, const SweepPlan& plan)
 std::uint64_t
 OutdatedRuns(const Database& database, const SweepPlan& plan)
 {
-    if (plan.text.empty() || !database.HasTable("empty_cells"))
+    if (plan.text.empty() || !database.tableExists("empty_cells"))
     {
         return 0;
     }

@@ -233,7 +233,7 @@ Regrow(const Database& database,
        const std::string& scenario,
        const RegrowOptions& options)
 {
-    if (!database.HasTable("empty_cells"))
+    if (!database.tableExists("empty_cells"))
     {
         database.Execute(UPGRADE_RUNS_SQL);
     }

@@ -75,13 +75,14 @@ RunReader::Next()
         return {};
     }
     Json run = {{"figures", Json::object()}, {"empty", Json::object()}, {"kept", Json::object()}};
-    for (int i = 0; i < m_runs.Columns(); ++i)
+    for (int i = 0; i < m_runs.getColumnCount(); ++i)
     {
-        const auto metric = m_paths.find(m_runs.Name(i));
-        (metric == m_paths.end() ? run["cells"][m_runs.Name(i)] : run["figures"][metric->second]) =
-            m_runs.Value(i);
+        const auto metric = m_paths.find(m_runs.getColumnName(i));
+        (metric == m_paths.end() ? run["cells"][m_runs.getColumnName(i)]
+                                 : run["figures"][metric->second]) = m_runs.Value(i);
     }
-    if (const int last = m_runs.Columns() - 1; m_runs.Name(last) != LAST_COLUMNS.back())
+    if (const int last = m_runs.getColumnCount() - 1;
+        m_runs.getColumnName(last) != LAST_COLUMNS.back())
     {
         run["warnings"] = m_runs.Value(last);
     }

@@ -165,7 +165,7 @@ VerifySweep(const std::filesystem::path& file,
             std::size_t most,
             const SweepOptions& options)
 {
-    const auto copy = OpenSweep(file).TemporaryCopy();
+    auto copy = OpenSweep(file).TemporaryCopy();
     if (!OwnCodeIn(BuildOf(copy)).empty() && ThisProgram().code.empty())
     {
         throw InputError(file.string(),
@@ -177,9 +177,9 @@ VerifySweep(const std::filesystem::path& file,
     const auto isNot = MismatchOpening(file, BuildOf(copy), named);
     try
     {
-        Transaction transaction(copy);
+        auto transaction = BeginTransaction(copy);
         Regrow(copy, file, sweep.plan, sweep.scenario, {.trustNothing = true});
-        transaction.Commit();
+        transaction.commit();
     }
     catch (const InputError& error)
     {

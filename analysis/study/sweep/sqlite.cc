@@ -6,6 +6,7 @@
 
 #include <boost/algorithm/string/replace.hpp>
 
+#include <SQLiteCpp/Backup.h>
 #include <fstream>
 #include <sqlite3.h>
 
@@ -18,8 +19,7 @@ namespace
 [[noreturn]] void
 Fail(sqlite3* database)
 {
-    const char* file = sqlite3_db_filename(database, "main");
-    throw DatabaseError(std::string(file != nullptr ? file : "a database") + ": " +
+    throw DatabaseError(std::string(sqlite3_db_filename(database, "main")) + ": " +
                         sqlite3_errmsg(database));
 }
 
@@ -45,54 +45,57 @@ ImmutableUri(const std::filesystem::path& path)
     return "file://" + escaped + "?immutable=1";
 }
 
+SQLite::Database
+Open(const std::filesystem::path& path, Database::Mode mode)
+{
+    constexpr int BUSY_TIMEOUT_MS = 10'000; // far longer than another process takes to store a run
+    const int flags = SQLite::OPEN_READWRITE | SQLite::OPEN_NOMUTEX; // there is one thread
+    if (mode == Database::Mode::WRITE)
+    {
+        return {path.string(), flags | SQLite::OPEN_CREATE, BUSY_TIMEOUT_MS};
+    }
+    if (LacksItsLog(path))
+    {
+        return {ImmutableUri(path), flags | SQLite::OPEN_URI};
+    }
+    return {path.string(), flags, BUSY_TIMEOUT_MS};
+}
+
 } // namespace
 
-Statement::Statement(sqlite3* database, const std::string& sql)
+Statement::Statement(const SQLite::Database& database, const std::string& sql)
+    : SQLite::Statement(database, sql),
+      m_database(database.getHandle())
 {
-    sqlite3_stmt* statement = nullptr;
-    if (sqlite3_prepare_v2(database, sql.c_str(), -1, &statement, nullptr) != SQLITE_OK)
-    {
-        Fail(database);
-    }
-    m_statement.reset(statement);
 }
 
 Statement&
 Statement::Bind(const std::vector<nlohmann::json>& values)
 {
-    auto* const statement = m_statement.get();
-    sqlite3_reset(statement);
-    m_texts.assign(values.size(), "");
-    for (std::size_t i = 0; i < values.size(); ++i)
+    tryReset();
+    int number = 0;
+    for (const auto& value : values)
     {
-        const auto& value = values[i];
-        const int number = static_cast<int>(i) + 1;
-        int error = SQLITE_OK;
+        ++number;
         if (value.is_null())
         {
-            error = sqlite3_bind_null(statement, number);
+            bind(number);
         }
         else if (value.is_boolean())
         {
-            error = sqlite3_bind_int(statement, number, value.get<bool>() ? 1 : 0);
+            bind(number, value.get<bool>() ? 1 : 0);
         }
         else if (value.is_number_integer())
         {
-            error = sqlite3_bind_int64(statement, number, value.get<std::int64_t>());
+            bind(number, value.get<std::int64_t>());
         }
         else if (value.is_number())
         {
-            error = sqlite3_bind_double(statement, number, value.get<double>());
+            bind(number, value.get<double>());
         }
         else
         {
-            m_texts[i] = value.is_string() ? value.get<std::string>() : EncodeJson(value);
-            error = sqlite3_bind_text(
-                statement, number, m_texts[i].data(), static_cast<int>(m_texts[i].size()), nullptr);
-        }
-        if (error != SQLITE_OK)
-        {
-            Fail(sqlite3_db_handle(statement));
+            bind(number, value.is_string() ? value.get<std::string>() : EncodeJson(value));
         }
     }
     return *this;
@@ -101,147 +104,82 @@ Statement::Bind(const std::vector<nlohmann::json>& values)
 bool
 Statement::Step()
 {
-    switch (sqlite3_step(m_statement.get()))
+    switch (tryExecuteStep())
     {
     case SQLITE_ROW:
         return true;
     case SQLITE_DONE:
-        sqlite3_reset(m_statement.get());
+        reset();
         return false;
     default:
-        Fail(sqlite3_db_handle(m_statement.get()));
+        Fail(m_database);
     }
-}
-
-int
-Statement::Columns() const
-{
-    return sqlite3_column_count(m_statement.get());
-}
-
-std::string
-Statement::Name(int column) const
-{
-    return sqlite3_column_name(m_statement.get(), column);
 }
 
 nlohmann::json
 Statement::Value(int column) const
 {
-    auto* const statement = m_statement.get();
-    switch (sqlite3_column_type(statement, column))
+    const auto cell = getColumn(column);
+    if (cell.isNull())
     {
-    case SQLITE_NULL:
         return nullptr;
-    case SQLITE_INTEGER:
-        return static_cast<std::int64_t>(sqlite3_column_int64(statement, column));
-    case SQLITE_FLOAT:
-        return sqlite3_column_double(statement, column);
-    default: {
-        const auto* text = reinterpret_cast<const char*>(sqlite3_column_text(statement, column));
-        return std::string(text, static_cast<std::size_t>(sqlite3_column_bytes(statement, column)));
     }
+    if (cell.isInteger())
+    {
+        return cell.getInt64();
     }
-}
-
-void
-Statement::Finalize::operator()(sqlite3_stmt* statement) const
-{
-    sqlite3_finalize(statement);
+    return cell.isFloat() ? nlohmann::json(cell.getDouble()) : nlohmann::json(cell.getString());
 }
 
 Database::Database(const std::filesystem::path& path, Mode mode)
+try : SQLite
+    ::Database(Open(path, mode))
+    {
+        if (mode == Mode::READ)
+        {
+            exec("PRAGMA query_only = 1");
+        }
+    }
+catch (const DatabaseError& error)
 {
-    sqlite3* database = nullptr;
-    const bool immutable = mode == Mode::READ && LacksItsLog(path);
-    const auto name = immutable ? ImmutableUri(path) : path.string();
-    const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX | // there is one thread
-                      (mode == Mode::READ ? 0 : SQLITE_OPEN_CREATE) |
-                      (immutable ? SQLITE_OPEN_URI : 0);
-    const int error = sqlite3_open_v2(name.c_str(), &database, flags, nullptr);
-    m_database.reset(database);
-    if (error != SQLITE_OK)
-    {
-        throw DatabaseError(path.string() + ": " + sqlite3_errmsg(database));
-    }
-    sqlite3_busy_timeout(database, 10'000);
-    if (mode == Mode::READ)
-    {
-        Execute("PRAGMA query_only = 1");
-    }
+    throw DatabaseError(path.string() + ": " + error.what());
 }
 
 Database
-Database::TemporaryCopy() const
+Database::TemporaryCopy()
 {
     Database copy("", Mode::WRITE);
-    auto* const backup =
-        sqlite3_backup_init(copy.m_database.get(), "main", m_database.get(), "main");
-    const int end = backup != nullptr ? sqlite3_backup_step(backup, -1) : SQLITE_ERROR;
-    sqlite3_backup_finish(backup);
-    if (end != SQLITE_DONE)
+    if (SQLite::Backup(copy, *this).executeStep() != SQLITE_DONE)
     {
-        throw DatabaseError(std::string(sqlite3_db_filename(m_database.get(), "main")) +
-                            ": cannot be copied: " + sqlite3_errstr(end));
+        throw DatabaseError(getFilename() + ": cannot be copied, because it is locked");
     }
     return copy;
 }
 
 Statement
 Database::Prepare(const std::string& sql) const
+try
 {
-    return {m_database.get(), sql};
+    return {*this, sql};
+}
+catch (const DatabaseError&)
+{
+    Fail(getHandle());
 }
 
 void
 Database::Execute(const std::string& sql) const
 {
-    if (sqlite3_exec(m_database.get(), sql.c_str(), nullptr, nullptr, nullptr) != SQLITE_OK)
+    if (sqlite3_exec(getHandle(), sql.c_str(), nullptr, nullptr, nullptr) != SQLITE_OK)
     {
-        Fail(m_database.get());
+        Fail(getHandle());
     }
 }
 
-bool
-Database::HasTable(const std::string& name) const
+SQLite::Transaction
+BeginTransaction(Database& database)
 {
-    return Prepare("SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = ?")
-        .Bind({name})
-        .Step();
-}
-
-void
-Database::Close::operator()(sqlite3* database) const
-{
-    sqlite3_close_v2(database);
-}
-
-Transaction::Transaction(const Database& database)
-    : m_database(database)
-{
-    m_database.Execute("BEGIN IMMEDIATE");
-}
-
-Transaction::~Transaction()
-{
-    if (m_open)
-    {
-        try
-        {
-            m_database.Execute("ROLLBACK");
-        }
-        catch (const DatabaseError&)
-        {
-            // SQLite has undone the changes itself, as it does when a disk is full.
-        }
-    }
-}
-
-void
-Transaction::Commit()
-{
-    m_database.Execute("COMMIT");
-    m_open = false;
+    return SQLite::Transaction(database, SQLite::TransactionBehavior::IMMEDIATE);
 }
 
 std::string

@@ -95,13 +95,13 @@ SweepStore::SweepStore(const fs::path& path,
                 ", so they cannot be mixed with this sweep's: expected a different --out");
     }
     {
-        Transaction transaction(m_database);
+        auto transaction = BeginTransaction(m_database);
         if (!goesOn)
         {
             Make();
         }
         Regrow(m_database, path, plan, scenario, options.regrow);
-        transaction.Commit();
+        transaction.commit();
     }
     Vacuum(m_database);
     // With synchronous = NORMAL, a row survives the end of the process immediately, and a crash of
@@ -109,7 +109,7 @@ SweepStore::SweepStore(const fs::path& path,
     m_database.Execute(IsOnNetwork(path)
                            ? "PRAGMA journal_mode = DELETE"
                            : "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;");
-    Transaction transaction(m_database);
+    auto transaction = BeginTransaction(m_database);
     for (const auto& point : plan.points)
     {
         m_cells.emplace_back();
@@ -135,7 +135,7 @@ SweepStore::SweepStore(const fs::path& path,
                             Listed(names, "?") + ")");
     m_putCell = prepare("INSERT INTO empty_cells VALUES (?, ?, ?, ?, ?)");
     TakeFromKept();
-    transaction.Commit();
+    transaction.commit();
 }
 
 SweepStore::~SweepStore()
@@ -211,14 +211,14 @@ std::uint64_t
 SweepStore::Adopt(const std::vector<fs::path>& files, Shard shard)
 {
     CheckWritable();
-    Transaction transaction(m_database);
+    auto transaction = BeginTransaction(m_database);
     const auto adopted = CopySiblingRuns(files, m_database, m_plan, shard);
     if (adopted > 0)
     {
         NoteThisBuild(m_database);
         TakeFromKept();
     }
-    transaction.Commit();
+    transaction.commit();
     return adopted;
 }
 
@@ -236,7 +236,7 @@ RunRow
 SweepStore::Put(const RunRow& row)
 {
     CheckWritable();
-    Transaction transaction(m_database);
+    auto transaction = BeginTransaction(m_database);
     if (!std::exchange(m_isOfThisBuild, true))
     {
         NoteThisBuild(m_database);
@@ -260,7 +260,7 @@ SweepStore::Put(const RunRow& row)
             }
         }
         PutCells(stays);
-        transaction.Commit();
+        transaction.commit();
         return stays;
     }
     std::vector<Json> values = {row.key.point, row.key.replication, row.seed};
@@ -287,7 +287,7 @@ SweepStore::Put(const RunRow& row)
     {
         PutCells(row);
     }
-    transaction.Commit();
+    transaction.commit();
     return row;
 }
 

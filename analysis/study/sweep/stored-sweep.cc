@@ -77,7 +77,7 @@ FactJson(const Database& database, const std::string& key)
 void
 AddFailedRepetitions(const Database& database, const Json& metrics, ReportedSweep& sweep)
 {
-    if (!database.HasTable("empty_cells"))
+    if (!database.tableExists("empty_cells"))
     {
         return; // an earlier version's file
     }
@@ -116,16 +116,16 @@ ReadPoints(const Database& database, const fs::path& path)
     std::map<int, std::size_t> quantileOf; //!< by column that counts the values of a quantile
     for (int i = first; i < last; ++i)
     {
-        const auto stem = CountedMetric(query.Name(i));
+        const auto stem = CountedMetric(query.getColumnName(i));
         if (metrics.contains(stem) && !FigurePath(metrics[stem]).Quantile().empty())
         {
             const auto metric = std::find(sweep.metrics.begin(), sweep.metrics.end(), stem);
             quantileOf[i] = static_cast<std::size_t>(metric - sweep.metrics.begin());
             continue;
         }
-        (metrics.contains(query.Name(i)) ? sweep.metrics : sweep.parameters)
-            .push_back(query.Name(i));
-        if (Contains(derived, query.Name(i)))
+        (metrics.contains(query.getColumnName(i)) ? sweep.metrics : sweep.parameters)
+            .push_back(query.getColumnName(i));
+        if (Contains(derived, query.getColumnName(i)))
         {
             sweep.derived.insert(static_cast<std::size_t>(i - first));
         }
@@ -164,7 +164,7 @@ ReadPoints(const Database& database, const fs::path& path)
             continue;
         }
         for (const auto& code :
-             WarningCodesIn(hasWarnings ? query.Value(query.Columns() - 1) : Json()))
+             WarningCodesIn(hasWarnings ? query.Value(query.getColumnCount() - 1) : Json()))
         {
             ++sweep.warnings[code];
             ++point.warnings[code];
@@ -211,7 +211,7 @@ ReadKeptFile(const Database& database,
              const std::string& file,
              const std::function<void(std::uint64_t, const std::string&)>& take)
 {
-    if (!database.HasTable("kept"))
+    if (!database.tableExists("kept"))
     {
         return; // written by 0.1.0
     }
@@ -427,15 +427,15 @@ SweepCsv(const Database& sweep)
     auto query = sweep.Prepare("SELECT * FROM runs ORDER BY point, replication");
     std::string text;
     const auto add = [&](int column, const std::string& field) {
-        text += field + (column + 1 < query.Columns() ? "," : "\n");
+        text += field + (column + 1 < query.getColumnCount() ? "," : "\n");
     };
-    for (int i = 0; i < query.Columns(); ++i)
+    for (int i = 0; i < query.getColumnCount(); ++i)
     {
-        add(i, query.Name(i));
+        add(i, query.getColumnName(i));
     }
     while (query.Step())
     {
-        for (int i = 0; i < query.Columns(); ++i)
+        for (int i = 0; i < query.getColumnCount(); ++i)
         {
             add(i, CsvCell(query.Value(i)));
         }

@@ -116,9 +116,9 @@ StoredColumns(const Database& database)
 {
     const auto query = database.Prepare("SELECT * FROM runs");
     std::vector<std::string> columns;
-    for (int i = 0; i < query.Columns(); ++i)
+    for (int i = 0; i < query.getColumnCount(); ++i)
     {
-        columns.push_back(query.Name(i));
+        columns.push_back(query.getColumnName(i));
     }
     return columns;
 }
@@ -173,7 +173,7 @@ HasSweepTables(const Database& database, const std::filesystem::path& path)
     {
         throw InputError(path.string(), Mismatch("the results of a sweep", "no database"));
     }
-    if (!database.HasTable("sweep") || !database.HasTable("runs"))
+    if (!database.tableExists("sweep") || !database.tableExists("runs"))
     {
         throw InputError(path.string(), Mismatch("the results of a sweep", "another database"));
     }
@@ -188,7 +188,7 @@ HasRuns(const Database& database, const std::filesystem::path& path)
         return false;
     }
     return database.Prepare("SELECT 1 FROM runs").Step() ||
-           (database.HasTable("aside") && database.Prepare("SELECT 1 FROM aside").Step());
+           (database.tableExists("aside") && database.Prepare("SELECT 1 FROM aside").Step());
 }
 
 void

@@ -69,7 +69,7 @@ class FinishedSweepTest : public SweepTest
         std::string text;
         while (query.Step())
         {
-            for (int i = 0; i < query.Columns(); ++i)
+            for (int i = 0; i < query.getColumnCount(); ++i)
             {
                 text += (text.empty() ? "" : "|") + query.Value(i).dump();
             }

@@ -49,9 +49,10 @@ RowsOf(const std::filesystem::path& file)
     auto query = sweep.Prepare("SELECT * FROM runs");
     while (query.Step())
     {
-        for (int i = 0; i < query.Columns(); ++i)
+        for (int i = 0; i < query.getColumnCount(); ++i)
         {
-            text += query.Name(i) == "wall_s" ? "" : query.Value(i).dump() + " ";
+            text +=
+                query.getColumnName(i) == std::string("wall_s") ? "" : query.Value(i).dump() + " ";
         }
         text += "\n";
     }
