@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/compare/clients-report.h"
+#include "analysis/results/phases.h"
 #include "analysis/study/compare/clients.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
@@ -45,6 +46,7 @@ Figures(const std::string& way, double milliseconds, std::uint64_t atLeader)
     put[ALL_MEMBERS].count = 100;
     put[ALL_MEMBERS].mean = milliseconds;
     put["e2"].count = atLeader;
+    figures.run.phases[HEALTHY_PHASE][PHASE_WRITES].latency = put[ALL_MEMBERS];
     figures.run.ok = 100;
     figures.run.traffic.bytes = 450'000;
     return figures;
