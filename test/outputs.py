@@ -55,8 +55,8 @@ CASES = {
 NOT_OUTPUTS = {"--fio", "--ping", "--etcd", "--kube-apiserver", "--labs", "--names", "--all", "--operation", "--keep",
                "--x-label", "--y-label", "--measure", "--student",
                "--disk",  # emulate makes a directory of its own there, and removes it again
-               "SOURCE", "DUMPS", "KIND", "NAME", "SCENARIO", "SCENARIOS", "CHANGES", "INPUT", "RESULTS", "RESULT", "FILE",
-               "PLAN", "SWEEP", "PARTS", "LAB", "DIRECTORY", "COMMAND", "SHELL"}
+               "SOURCE", "DUMPS", "KIND", "NAME", "SCENARIO", "SCENARIOS", "CHANGES", "INPUT", "RESULTS", "RESULT",
+               "FILE", "PLAN", "SWEEP", "PARTS", "LAB", "DIRECTORY", "COMMAND", "SHELL"}
 INPUTS = {
     "rtt.csv": ",a,b,c\na,,15,85\nb,,,72\n",
     "e1.txt": (SOURCE / "test/system/real-pages/e1-after.txt").read_text(),
@@ -81,7 +81,8 @@ def run(directory, command):
 def declared_outputs():
     """Returns whether the command has --force, by output."""
     outputs = {}
-    for command, text in re.findall(r"^etcdlab (.+)\n=+\n((?:(?!etcdlab .*\n=).*\n)*)", run(".", "--help-all").stdout, re.M):
+    all_help = run(".", "--help-all").stdout
+    for command, text in re.findall(r"^etcdlab (.+)\n=+\n((?:(?!etcdlab .*\n=).*\n)*)", all_help, re.M):
         for section, entries in re.findall(r"^(Arguments|Options|Output):\n((?:.+\n)*)", text, re.M):
             for name, value in re.findall(r"^  (?:-., |    )?(--[\w-]+|[A-Z]+)(?: (\S+))?", entries, re.M):
                 if section == "Output" and name != "--force":

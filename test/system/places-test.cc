@@ -70,7 +70,7 @@ TEST_F(PlacesOfResults, CommandsTryThePlaceBeforeTheWork)
           "report . -o",
           "ladder lan --svg",
           "fit fit-request-latency -o",
-          "import " ETCDLAB_SOURCE_DIR "/test/system/real-pages/e1-after.txt --seconds 60 -o",
+          ("import " ETCDLAB_SOURCE_DIR "/test/system/real-pages/e1-after.txt --seconds 60 -o"),
           "sweep leader-or-proxy -o",
           "change lan load of=both -o",
           "trust --output",

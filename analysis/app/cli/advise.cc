@@ -18,6 +18,7 @@
 #include "model/base/errors.h"
 #include "model/base/output-file.h"
 
+#include <fmt/core.h>
 #include <iostream>
 #include <memory>
 #include <unistd.h>

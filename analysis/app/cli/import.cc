@@ -177,7 +177,7 @@ Import(const ImportOptions& options)
 {
     const auto evidence = GatherEvidence(options);
     const auto imported = real::ImportCluster(evidence, fs::path(options.out).filename().string());
-    const auto text = DocumentText(imported.scenario, options.out);
+    auto text = DocumentText(imported.scenario, options.out);
     const auto scenario = ReadScenarioText(text, options.out); // it must run
     const OutputFile file{options.out, EditedByPeople, [&text] { return text; }};
     auto measured = MeasuredFileOf(options.out);
