@@ -46,6 +46,7 @@ class CommonPlan
     [[noreturn]] void Refuse(const std::filesystem::path& file, const std::string& what) const;
 
     std::filesystem::path m_first;
+    std::filesystem::path m_other; //!< is named if the first file does not fit the common plan
     const SweepOptions& m_options;
     bool m_isNeeded = false; //!< whether the files differ at all
     bool m_buildsDiffer = false;
@@ -55,6 +56,7 @@ class CommonPlan
 
 CommonPlan::CommonPlan(const std::vector<fs::path>& files, const SweepOptions& options)
     : m_first(files.front()),
+      m_other(files.back()),
       m_options(options)
 {
     const auto differ = [&](const char* key) {
@@ -151,6 +153,7 @@ CommonPlan::Consider(const fs::path& file)
     if (size(*plan) > size(m_sweep.plan))
     {
         std::swap(*plan, m_sweep.plan);
+        m_other = file == m_first ? m_other : file;
         m_sweep.plan.scenario =
             m_sweep.plan.scenario.empty() ? plan->scenario : m_sweep.plan.scenario;
     }
@@ -175,7 +178,7 @@ void
 CommonPlan::Refuse(const fs::path& file, const std::string& what) const
 {
     throw InputError(
-        file.string(),
+        (file == m_first ? m_other : file).string(),
         fmt::format(
             "expected the same sweep as {}, found one with a different {}; nothing was merged",
             m_first.string(),

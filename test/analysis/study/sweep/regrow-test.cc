@@ -3,6 +3,7 @@
 #include "analysis/study/sweep/merge.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "test/analysis/study/sweep/sweep-fixture.h"
+#include "test/thrown.h"
 
 namespace etcdlab::study
 {
@@ -98,6 +99,16 @@ TEST_F(Growth, PartsOfDifferentAgesMerge)
     EXPECT_EQ(MergeSweeps(here / "old.db", {here / "new.db"}).added, 6U);
     EXPECT_EQ(Figures("old.db"), Figures("all.db"));
     EXPECT_EQ(Grow(m_last, "all.db"), "10 of 12");
+}
+
+TEST_F(Growth, MergingDifferentSweepsNamesBothFiles)
+{
+    Grow(m_first, "small.db");
+    Grow(R"([{"grid": {"workload.count": [5, 6, 7]}}])", "large.db");
+    const auto small = (m_directory.Path() / "small.db").string();
+    const auto large = (m_directory.Path() / "large.db").string();
+    const auto error = WhatIsThrown<InputError>([&] { MergeSweeps(small, {large}); });
+    EXPECT_TRUE(error.starts_with(large + ": expected the same sweep as " + small)) << error;
 }
 
 TEST(PlanColumns, StandInThePlansOrderWithOneUnitEach)
