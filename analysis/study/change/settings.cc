@@ -2,11 +2,13 @@
 // Changes single settings, and those that would contradict them.
 #include "analysis/closed-form/explain.h"
 #include "analysis/closed-form/message-sizes.h"
+#include "analysis/input/setting-step.h"
 #include "analysis/output/text.h"
 #include "analysis/study/change/rules.h"
 #include "helper/scenario/layers.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
+#include "model/base/table-numbers.h"
 
 #include <algorithm>
 #include <optional>
@@ -224,6 +226,12 @@ ChangeSetting(ScenarioDraft& draft, const ChangeRequest& change)
         throw InputError(Mismatch("the path of a setting, such as member.disk", Quoted(path)));
     }
     const auto value = WithObviousUnit(change, keys, change.Text("value"));
+    // The draft keeps a number but not its spelling, so the reader would see 5 for "5.000".
+    if (MaySeparateThousands(value) && value.find_first_not_of("0123456789.") == value.npos &&
+        SettingStep(path) == 1)
+    {
+        throw InputError(path, "expected a whole number, " + FoundForNumber(value));
+    }
     RemoveConflicts(draft, keys, value);
     WriteOneSetting(draft, path, value);
     // Only the reader knows that the version 3.5 is a text, and which keys there are. Other problems

@@ -202,6 +202,8 @@ TEST(ScenarioChange, AReasonNamesNoPlaceInAText)
         {"drop-fault fault=0", R"(there is no fault "0": the scenario has none)"},
         {"set path=workload.count value=0",
          "workload.count: expected at least 1, found the number 0"},
+        {"set path=workload.count value=5.000",
+         R"(workload.count: expected a whole number, found "5.000": write it without a thousands separator)"},
         {"set path=topology.members.0 value=a",
          R"("topology.members.0" cannot be set to "a": is a list: set it as a whole, as in ["a","b"])"},
         {"set path=extends value=lan",
