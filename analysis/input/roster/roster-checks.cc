@@ -73,6 +73,19 @@ HasNumberOrColon(const Student& student)
     return NOTE.Search(student.name.substr(0, 200)).has_value();
 }
 
+/// As in "Group B" and "Sum", with nothing else in the line.
+bool
+IsGroupOrTotal(const Student& student)
+{
+    static const RegularExpression LABEL("(group|section|team|class|lab|cohort|tutorial|gruppe|"
+                                         "groupe|grupo|gruppo|groep|grupa|группа)"
+                                         R"([ -]([a-z]|[^ -~]{2}|[ivx]+|[a-z]?\d+[a-z]?))"
+                                         "|sum|summa|somme|total|subtotal|count|razem|celkem|"
+                                         "toplam|итого|всего|сумма|合计|总计|合計|합계");
+    return FilledCells(student.row).size() == 1 &&
+           LABEL.Match(NameKey(student.name).substr(0, 200));
+}
+
 bool
 HasHeadingWord(const TableRow& row)
 {
@@ -198,13 +211,15 @@ RequireNoNotes(const fs::path& file, const Roster& roster)
         return 2 * std::ranges::count_if(roster.students, has) > std::ssize(roster.students);
     };
     const bool namesHaveNumbers = mostHave(HasNumberOrColon);
+    const bool namesAreGroups = mostHave(IsGroupOrTotal);
     const bool rowsHaveIds = mostHave([](const Student& student) {
         return !student.ids.empty() && FilledCells(student.row).size() > 1;
     });
     for (const auto& student : roster.students)
     {
         if (CompactName(student.name).empty() || student.name.find('\n') != std::string::npos ||
-            (HasNumberOrColon(student) && !namesHaveNumbers))
+            (HasNumberOrColon(student) && !namesHaveNumbers) ||
+            (IsGroupOrTotal(student) && !namesAreGroups))
         {
             RefuseRosterLine(file, student.row, "a student's name", COMMENT_OUT);
         }

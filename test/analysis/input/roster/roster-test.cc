@@ -96,6 +96,17 @@ TEST_F(RosterFile, RefusesTheHeadingOfASection)
     EXPECT_EQ(Students("Ada\nBen\n\nCem\n"), "Ada|Ben|Cem|");
 }
 
+TEST_F(RosterFile, RefusesTheLabelOfAGroupOrASum)
+{
+    for (const std::string label : {"Sum", "Итого", "Group B", "Section II", "Группа Б"})
+    {
+        EXPECT_EQ(Students("Name\nAnn Lee\nBo Li\n" + label + "\n"), "line 4") << label;
+        EXPECT_EQ(Students("Name\nAnn Lee\n" + label + "\nBo Li\n"), "line 3") << label;
+    }
+    EXPECT_EQ(Students("Name\nMalcolm X\nSum Li\nBo Li\n"), "Malcolm X|Sum Li|Bo Li|");
+    EXPECT_EQ(Students("Team A\nTeam B\n"), "Team A|Team B|");
+}
+
 TEST_F(RosterFile, SkipsAFinalTotal)
 {
     EXPECT_EQ(Students("Last name,First name,ID\nOkri,Ben,100234\nTotal: 1,,\n"), "Okri Ben|");
