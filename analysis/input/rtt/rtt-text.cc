@@ -5,6 +5,8 @@
 #include "analysis/input/rtt/rtt-cells.h"
 #include "analysis/output/text.h"
 #include "helper/scenario/document.h"
+#include "model/base/contains.h"
+#include "model/base/regular-expression.h"
 #include "model/base/unit-words.h"
 
 #include <algorithm>
@@ -35,6 +37,38 @@ DirectionWordsIn(const std::string& text)
     return {has("round") || has("rtt"),
             has("oneway") || has("1way") || words.starts_with("owd"),
             has("delay")};
+}
+
+/// Whether a heading is only the name of a count: "samples", "packets_sent".
+bool
+NamesCount(const std::string& heading)
+{
+    static const std::vector<std::string> counts = {"n",
+                                                    "num",
+                                                    "number",
+                                                    "of",
+                                                    "count",
+                                                    "sample",
+                                                    "samples",
+                                                    "packet",
+                                                    "packets",
+                                                    "probes",
+                                                    "sent",
+                                                    "received"};
+    const auto words = HeadingWords(NameKey(heading));
+    return !words.empty() &&
+           std::ranges::all_of(words, [](const auto& word) { return Contains(counts, word); });
+}
+
+/// What a title is about: "Egress cost" in "Egress cost (USD per TB)".
+std::string
+SubjectOfTitle(std::string title)
+{
+    for (const char* end : {"(", "[", " in ", " per ", " between "})
+    {
+        title.resize(std::min(title.size(), AsciiLower(title).find(end)));
+    }
+    return title;
 }
 
 /// Remove the lines up to a number from the front of `lines`, and return them.
@@ -138,13 +172,16 @@ RttText::ReadAbove(const RttPart& part, const TableRow& row, std::size_t column)
     }
     CheckQuantity(titles, part.header, column);
     ReadUnit(titles, part, column);
+    CheckWords(part.header.line, HeadingOfTimes(part, column));
     for (const auto& title : titles)
     {
+        CheckWords(title.line, output::Join(title.cells, ", "));
         std::ranges::for_each(title.cells, [this](const auto& cell) { ReadWords(cell); });
     }
     ReadWords(HeadingOfTimes(part, column));
     for (const auto& note : m_notes)
     {
+        CheckWords(note.line, output::Join(note.cells, ", "));
         const auto words = DirectionWordsIn(output::Join(note.cells, " "));
         if (words.oneWay && !words.roundTrip && !m_isOneWay)
         {
@@ -222,14 +259,15 @@ RttText::CheckQuantity(std::span<const TableRow> titles,
                        const TableRow& header,
                        std::size_t column) const
 {
-    if (NamesOtherQuantity(header.At(column)))
+    if (NamesOtherQuantity(header.At(column)) || NamesCount(header.At(column)))
     {
         throw RttCellError(
             m_label, header, column, "expected RTTs, found " + Quoted(header.At(column)));
     }
     // Text further above may be about anything.
     const auto nearest = std::find_if_not(titles.rbegin(), titles.rend(), HasOnlyUnits);
-    if (nearest != titles.rend() && IsOtherQuantity(nearest->cells[0]))
+    if (nearest != titles.rend() &&
+        (IsOtherQuantity(nearest->cells[0]) || IsOtherQuantity(SubjectOfTitle(nearest->cells[0]))))
     {
         Fail(nearest->line,
              "expected only RTTs, found a table of " + Quoted(nearest->cells[0]) + ": remove it");
@@ -254,16 +292,32 @@ RttText::ReadUnit(std::span<const TableRow> titles, const RttPart& part, std::si
         }
         m_unit = titled;
     }
-    // Brackets usually hold a unit, and units in other scripts are not known.
-    const auto key = NameKey(heading);
-    const auto bracket = key.find_first_of("([");
-    if (!m_unit && bracket != key.npos && static_cast<unsigned char>(key[bracket + 1]) > '~')
-    {
-        Fail(part.header.line, "expected a unit such as (ms) or (us), found " + Quoted(heading));
-    }
     if (m_unit && m_noteUnit)
     {
         CheckAgreement(*m_unit, *m_noteUnit);
+    }
+}
+
+void
+RttText::CheckWords(std::size_t line, const std::string& text) const
+{
+    // Units in other scripts are not read. Brackets usually hold one.
+    static const RegularExpression foreignUnit(
+        R"([(\[][^ -~]{2}[^a-z]|мкс|секунд|, (нс|с|сек)$|秒|마이크로초)");
+    static const RegularExpression milliseconds(R"([ (\[]мс|миллисек|毫秒|ミリ秒)");
+    static const RegularExpression half(
+        "(rtt|trip|time|latency|ping) ?/ ?2($|[^0-9])|(half|1/2|1\u20442)[ _-]?(of )?(the "
+        ")?(rtt|round)");
+    const auto key = NameKey(text);
+    if (!m_unit && foreignUnit.Search(key) && !milliseconds.Search(key))
+    {
+        Fail(line, "expected a unit such as (ms) or (us), found " + Quoted(text));
+    }
+    if (half.Search(key))
+    {
+        Fail(line,
+             "expected RTTs, found " + Quoted(text) +
+                 ": if the times are half of an RTT, write \"one-way\" instead");
     }
 }
 

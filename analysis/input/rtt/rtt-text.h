@@ -48,6 +48,7 @@ class RttText
                        const TableRow& header,
                        std::size_t column) const;
     void ReadUnit(std::span<const TableRow> titles, const RttPart& part, std::size_t column);
+    void CheckWords(std::size_t line, const std::string& text) const;
     void ReadWords(const std::string& text);
 
     std::string m_label;
