@@ -144,7 +144,7 @@ class TraceReader
             Fail("this line names a unit, but the column rtt has none: put the unit in "
                  "the header, as in rtt_us");
         }
-        m_decimals.CheckDoubts(m_label);
+        m_decimals.CheckDoubts(m_label, SeparatorOfTable(text, m_label));
         if (m_trace.empty())
         {
             throw InputError(m_label,

@@ -78,20 +78,24 @@ TableDecimals::Read(const std::string& cell, std::size_t line)
 }
 
 void
-TableDecimals::CheckDoubts(const std::string& label) const
+TableDecimals::CheckDoubts(const std::string& label, char separator) const
 {
-    const auto check = [&label](const Mark& mark, bool isSafe) {
+    const auto check = [&label](const Mark& mark, bool isSafe, const char* fix = "") {
         if (!isSafe && !mark.doubtful.empty())
         {
             throw InputError(
                 label + ":" + std::to_string(mark.line),
                 "\"" + mark.doubtful +
                     "\" is ambiguous, because its separator could mark decimals or thousands: "
-                    "expected decimal points in all numbers, and no thousands separators");
+                    "expected decimal points in all numbers, and no thousands separators" +
+                    fix);
         }
     };
     check(m_comma, m_comma.beginsDecimals && !m_point.beginsDecimals);
     check(m_point, !m_comma.beginsDecimals);
+    check(m_point,
+          separator != ';' || m_point.beginsDecimals,
+          "; if it marks decimals, add a 0 at the end");
 }
 
 } // namespace etcdlab

@@ -27,8 +27,9 @@ class TableDecimals
     std::optional<double> Read(const std::string& cell, std::size_t line);
 
     /// Call it after the last row.
+    /// @param separator that of the cells. Semicolons are usual where a point separates thousands
     /// @throws InputError if the other numbers leave open what one like "1,234" means
-    void CheckDoubts(const std::string& label) const;
+    void CheckDoubts(const std::string& label, char separator = ',') const;
 
   private:
     struct Mark

@@ -77,12 +77,13 @@ TextOfTable(std::string_view text, const std::string& label, std::string& conver
     {
         throw InputError(label, "expected text, found a spreadsheet: save the table as CSV");
     }
-    if (const auto at = FirstNotUtf8(text))
+    // UTF-16 without a byte order mark can be valid UTF-8, but has NUL bytes.
+    if (const auto at = FirstNotUtf8(text).value_or(text.find('\0')); at != text.npos)
     {
-        const auto line =
-            1 + std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(*at), '\n');
+        const auto line = 1 + std::ranges::count(text.substr(0, at), '\n');
         throw InputError(label + ":" + std::to_string(line),
-                         NotUtf8(text[*at]) + ": save the table as UTF-8");
+                         (text[at] == 0 ? "expected text, found a NUL byte" : NotUtf8(text[at])) +
+                             ": save the table as UTF-8");
     }
     return text;
 }
@@ -178,6 +179,13 @@ ReadTable(std::string_view text, const std::string& label)
     std::string converted;
     text = TextOfTable(text, label, converted);
     return TableReader(text, SeparatorOf(text)).Read();
+}
+
+char
+SeparatorOfTable(std::string_view text, const std::string& label)
+{
+    std::string converted;
+    return SeparatorOf(TextOfTable(text, label, converted));
 }
 
 void

@@ -42,7 +42,11 @@ struct TableRow
  */
 std::vector<TableRow> ReadTable(std::string_view text, const std::string& label);
 
-/// The same row by row, for long tables. The first line is the header, and tells the separator.
+/// The character at which ReadTable separates the cells of a text.
+char SeparatorOfTable(std::string_view text, const std::string& label);
+
+/// Like ReadTable, but row by row, for long tables. The first line is the header, and tells
+/// the separator.
 void ReadTable(std::string_view text,
                const std::string& label,
                const std::function<void(TableRow&&)>& take);

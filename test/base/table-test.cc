@@ -110,6 +110,10 @@ TEST(Table, HasToBeTextInUtf8)
               "t.xlsx: expected text, found a spreadsheet: save the table as CSV");
     EXPECT_EQ(WhatIsThrown<InputError>([] { ReadTable("a,b\nS\xe3o Paulo,1\n", "t.csv"); }),
               "t.csv:2: not UTF-8: byte 0xe3: save the table as UTF-8");
+    EXPECT_EQ(WhatIsThrown<InputError>([] {
+                  ReadTable({"a\0,\0b\0", 6}, "t.csv");
+              }),
+              "t.csv:1: expected text, found a NUL byte: save the table as UTF-8");
 }
 
 } // namespace

@@ -163,6 +163,7 @@ TEST(LinkTrace, IsRefusedWithItsLine)
               "t.csv:1: expected a column rtt, loss or rate, found rrt_ms"},
              {"time_s,rtt_ms\n#DIV/0!,20\n1,30\n", "t.csv:2: time: expected a number"},
              {"time_s,loss\n0,0.01\n", "t.csv:2: expected a unit in the header or the cell"},
+             {"time_s;rtt_us\n0;40.000\n2;80.000\n", "t.csv:2: \"40.000\" is ambiguous"},
              {"time_s,rtt_ms\n2,20\n1,30\n", "t.csv:3: expected a later time"},
              {"time_s,rtt_ms\n0,-20\n", "t.csv:2: rtt: expected 0 to 120 s"},
              {"time_s,rtt_ms\n0,20,5\n", "t.csv:2: expected 2 cells, found 3"},

@@ -72,6 +72,15 @@ IsPlainDecimal(const std::string& cell)
            cell.find_first_not_of("0123456789.") == cell.npos;
 }
 
+/// Whether a cell has a sign that only NameKey makes a digit: "15¹", "15①".
+bool
+HasFootnoteNumber(const std::string& cell)
+{
+    static const RegularExpression digit("[0-9]|０|１|２|３|４|５|６|７|８|９");
+    return std::ranges::any_of(cell, [](unsigned char c) { return c > '~'; }) &&
+           NameKey(digit.ReplaceAll(cell, "")).find_first_of("0123456789") != cell.npos;
+}
+
 /// Nothing if the cell is no time.
 std::optional<TimeText>
 SplitTime(const std::string& cell)
@@ -100,8 +109,8 @@ SplitTime(const std::string& cell)
         end = std::min(text.find_first_not_of("+-0123456789", end + 1), text.size());
     }
     const auto unit = text.substr(end);
-    return unit.empty() || RttUnitOf(unit) ? std::optional(TimeText{text.substr(0, end), unit})
-                                           : std::nullopt;
+    const bool isTime = (unit.empty() || RttUnitOf(unit)) && !HasFootnoteNumber(cell);
+    return isTime ? std::optional(TimeText{text.substr(0, end), unit}) : std::nullopt;
 }
 
 bool
@@ -380,9 +389,9 @@ RttCells::HadUnits() const
 }
 
 void
-RttCells::CheckDecimals(const std::string& label) const
+RttCells::CheckDecimals(const std::string& label, char separator) const
 {
-    m_decimals.CheckDoubts(label);
+    m_decimals.CheckDoubts(label, separator);
 }
 
 } // namespace etcdlab

@@ -76,7 +76,7 @@ class RttCells
     bool HadUnits() const;
 
     /// Call it after the last time. @throws InputError if one such as "1,234" is ambiguous
-    void CheckDecimals(const std::string& label) const;
+    void CheckDecimals(const std::string& label, char separator) const;
 
   private:
     TableDecimals m_decimals;

@@ -125,7 +125,7 @@ class RttSampleReader
         }
     }
 
-    RttSamples Read()
+    RttSamples Read(char separator)
     {
         const RttPart* previous = nullptr;
         for (const auto& part : m_layout.parts)
@@ -142,7 +142,7 @@ class RttSampleReader
             part.IsList() ? ReadPairs(part) : ReadTimes(part);
         }
         CheckTextHasNoRtts(m_layout.text, m_samples.sites, m_label);
-        m_cells.CheckDecimals(m_label);
+        m_cells.CheckDecimals(m_label, separator);
         m_samples.hadUnits = m_cells.HadUnits();
         auto& doubts = m_samples.doubts;
         doubts.insert(doubts.begin(), m_text.Doubts().begin(), m_text.Doubts().end());
@@ -425,7 +425,7 @@ ReadRttSamples(std::string_view text, const std::string& label)
         }
     }
     SplitLinkColumn(rows);
-    return RttSampleReader(rows, label).Read();
+    return RttSampleReader(rows, label).Read(isJson ? ',' : SeparatorOfTable(plain, label));
 }
 
 } // namespace etcdlab

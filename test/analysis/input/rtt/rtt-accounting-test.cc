@@ -184,6 +184,43 @@ TEST(RttAccounting, ASeparatorThatMayMarkThousandsIsRefused)
                "from;to;rtt_us\na;b;15.000,0\na;c;85.000,0\nb;c;72000\n"});
 }
 
+TEST(RttAccounting, APointBetweenSemicolonsMayMarkThousands)
+{
+    ExpectRefusals({{"src;dst;rtt_us\na;b;15.200\na;c;85.000\n", "m:2: \"15.200\" is ambiguous"}});
+    ExpectAbc({"a;b;15.000\na;c;85.0000\nb;c;72\n",
+               "from,to,rtt,note\na,b,15.000,x; y\na,c,85.000,\nb,c,72.000,\n"});
+}
+
+TEST(RttAccounting, AFootnoteMarkIsNoDigit)
+{
+    ExpectRefusals({{",a,b,c\na,,15¹,85\nb,,,72\n\n¹ at night\n", "m:2: column 3: expected milli"},
+                    {",a,b,c\na,,15,85\nb,,,72²\n", "m:3: column 4: expected milli"},
+                    {ABC_LIST + "c,d,9① ms\n", "m:5: column 3: expected milli"}});
+    ExpectAbc({",a,b,c\na,,１５,85\u00a0ms\nb,,,72\n"});
+}
+
+TEST(RttAccounting, AUnitInAnotherScriptIsNotTakenForMilliseconds)
+{
+    ExpectRefusals({{"Задержка, мкс\n" + ABC_MATRIX, "m:1: expected a unit"},
+                    {"延迟(微秒)\n" + ABC_MATRIX, "m:1: expected a unit"},
+                    {ABC_MATRIX + "Время в микросекундах\n", "m:4: expected a unit"}});
+    ExpectAbc({"Задержка, мс\n" + ABC_MATRIX,
+               "延迟(毫秒)\n" + ABC_MATRIX,
+               "Задержка (Москва)\nms" + ABC_MATRIX,
+               "Latenz (über VPN)\n" + ABC_MATRIX});
+}
+
+TEST(RttAccounting, HalvesCountsAndCostsAreNoRtts)
+{
+    ExpectRefusals({{"from,to,RTT/2 (ms)\n" + ABC_PAIRS, "m:1: expected RTTs"},
+                    {"RTT/2 (ms)\n" + ABC_MATRIX, "m:1: expected RTTs"},
+                    {"½ RTT\n" + ABC_MATRIX, "m:1: expected RTTs"},
+                    {"from,to,samples\n" + ABC_PAIRS, "m:1: column 3: expected RTTs"},
+                    {"Egress cost (USD per TB)\n" + ABC_MATRIX, "m:1: expected only RTTs"},
+                    {"Distance between our sites\n" + ABC_MATRIX, "m:1: expected only RTTs"}});
+    ExpectAbc({"RTT / 2026\n" + ABC_MATRIX, "from,to,rtt_samples\n" + ABC_PAIRS});
+}
+
 TEST(RttAccounting, TheOnlyRowWithoutAColumnIsRefused)
 {
     const std::string full = ",a,b,c\na,,15,85\nb,15,,72\nc,85,72,\n";
