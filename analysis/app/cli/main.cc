@@ -93,8 +93,10 @@ AddVersionCommand(CLI::App& app)
     });
 }
 
+/// Declaring all options takes a tenth of a short run. So it stops at the command that is to run, unless
+/// that is about the others.
 void
-AddCommands(CLI::App& app)
+AddCommands(CLI::App& app, std::string_view chosen)
 {
     const std::vector<std::pair<const char*, std::vector<void (*)(CLI::App&)>>> groups = {
         {"Start",
@@ -126,7 +128,12 @@ AddCommands(CLI::App& app)
         for (const auto add : adders)
         {
             add(app);
-            app.get_subcommands({}).back()->group(group);
+            auto* added = app.get_subcommands({}).back();
+            added->group(group);
+            if (added->get_name() == chosen && &group != &groups.back().first)
+            {
+                return;
+            }
         }
     }
 }
@@ -217,7 +224,7 @@ Execute(int argc, char** argv)
     SetProgramHelp(app);
     app.require_subcommand(1);
     app.set_version_flag("--version", VersionText());
-    AddCommands(app);
+    AddCommands(app, argc > 1 ? argv[1] : "");
     ProtectInputsOf(app);
     try
     {
