@@ -373,7 +373,7 @@ KubernetesHelper::Begin(std::function<void()> done)
         m_tasks.Start(kube::Every(kube::PROBE_INTERVAL, [this] { m_tasks.Start(Probe()); }));
     }
     m_done = std::move(done);
-    m_partsOpen = 1;
+    ++m_partsOpen;
     if (m_workload)
     {
         ++m_partsOpen;
@@ -381,6 +381,13 @@ KubernetesHelper::Begin(std::function<void()> done)
     }
     ns3::Simulator::Schedule(
         ToTime(m_scenario.kubernetes->duration), &KubernetesHelper::EndPart, this);
+}
+
+std::function<void()>
+KubernetesHelper::HoldOpen()
+{
+    ++m_partsOpen;
+    return [this] { EndPart(); };
 }
 
 void

@@ -70,6 +70,9 @@ class KubernetesHelper
     /// Begin the run: requests count, and releases start. `done` is called when it ends.
     void Begin(std::function<void()> done);
 
+    /// Before Begin: the run also lasts until the result is called.
+    std::function<void()> HoldOpen();
+
     /// When the run began.
     Duration GetBegin() const
     {
@@ -133,7 +136,7 @@ class KubernetesHelper
     std::unique_ptr<kube::WorkloadRun> m_workload;
     Duration m_settled{0}; //!< when the cluster has settled
     Duration m_begin{0};
-    int m_partsOpen = 0; //!< of two: the run's duration, and its releases
+    int m_partsOpen = 0; //!< the run's duration, its releases, and HoldOpen
     std::function<void()> m_done;
     kube::Tasks m_tasks;
 };

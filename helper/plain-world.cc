@@ -305,15 +305,8 @@ PlainWorld::ReportProgress(const Progress& progress)
 }
 
 void
-PlainWorld::Run(const Progress& progress)
+PlainWorld::Simulate()
 {
-    ns3::Simulator::ScheduleNow(&PlainWorld::Advance, this);
-    ns3::Simulator::ScheduleNow(&PlainWorld::WatchStall, this, 0);
-    if (progress)
-    {
-        m_progressed = std::chrono::steady_clock::now();
-        ns3::Simulator::ScheduleNow(&PlainWorld::ReportProgress, this, progress);
-    }
     try
     {
         ns3::Simulator::Run();
@@ -332,6 +325,19 @@ PlainWorld::Run(const Progress& progress)
         }
         throw raft::InvariantViolation(message);
     }
+}
+
+void
+PlainWorld::Run(const Progress& progress)
+{
+    ns3::Simulator::ScheduleNow(&PlainWorld::Advance, this);
+    ns3::Simulator::ScheduleNow(&PlainWorld::WatchStall, this, 0);
+    if (progress)
+    {
+        m_progressed = std::chrono::steady_clock::now();
+        ns3::Simulator::ScheduleNow(&PlainWorld::ReportProgress, this, progress);
+    }
+    Simulate();
     if (m_phase != Phase::WORKLOAD)
     {
         throw RunError(WhyNotReady());
@@ -359,7 +365,7 @@ void
 PlainWorld::RunOn(Duration time)
 {
     ns3::Simulator::Stop(ToTime(time));
-    ns3::Simulator::Run();
+    Simulate();
 }
 
 std::string

@@ -31,7 +31,7 @@ namespace etcdlab
  * 3. When all proxies know the leader, the clients start and connect to their endpoints.
  * 4. When all clients are connected, they send the requests of the warm-up.
  * 5. With the first request after those the load begins. The times of faults count from here.
- * 6. The run ends with the last request.
+ * 6. Run returns when the last measured request has ended.
  */
 class PlainWorld
 {
@@ -60,7 +60,7 @@ class PlainWorld
     /// During Run: end it as of an earlier time, because requests wait for ever. See KvClient::Abandon.
     void Abandon(Duration end);
 
-    /// After Run: simulate for this long without new requests, so that unfinished work can settle.
+    /// After Run: simulate for this long. @throws as Run
     void RunOn(Duration time);
 
     const Scenario& GetScenario() const
@@ -161,6 +161,7 @@ class PlainWorld
 
     /// Start the next phase if everything in this one is ready; else check again soon.
     void Advance();
+    void Simulate();
     void ReportProgress(const Progress& progress);
     /// End the run if no request has ended since the last call.
     void WatchStall(std::uint64_t endedBefore);

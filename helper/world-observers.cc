@@ -33,6 +33,12 @@ World::OnFault(FaultObservers::Observer observer)
 }
 
 void
+World::OnBegin(LoadObservers::Observer observer)
+{
+    m_begins.Add(std::move(observer));
+}
+
+void
 World::OnLoad(LoadObservers::Observer observer)
 {
     m_loadBegins.Add(std::move(observer));

@@ -63,7 +63,7 @@ World::PlaceLeader()
             {
                 return m_kubernetes->ApiServers()[client]->Log().Ended();
             }
-            return m_clients.empty() ? 0 : m_clients[client]->GetCompleted();
+            return m_clients.empty() ? 0 : m_clients[client]->GetEnded();
         };
         m_leaderController =
             std::make_unique<LeaderController>(*this, *m_scenario.leaderPolicy, requests);
@@ -303,6 +303,7 @@ World::GetFaultLog() const
 void
 World::Begin()
 {
+    m_begins();
     MakeFaults();
     m_conditions.BeginWarmUp();
     if (m_kubernetes)

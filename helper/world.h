@@ -68,6 +68,8 @@ class World : public PlainWorld
     void OnFault(FaultObservers::Observer observer);
 
     using LoadObservers = Observers<>;
+    /// The clients are about to make their first requests.
+    void OnBegin(LoadObservers::Observer observer);
     /// The load begins: the next request is the first that counts.
     void OnLoad(LoadObservers::Observer observer);
 
@@ -163,6 +165,7 @@ class World : public PlainWorld
     CommitObservers m_committed;
     TakenObservers m_taken;
     FaultObservers m_faultNews;
+    LoadObservers m_begins;
     LoadObservers m_loadBegins;
     JoinObservers m_joined;
     WatchRecorder m_watchRecorder;

@@ -2,6 +2,7 @@
 #include "analysis/check/history.h"
 
 #include "analysis/results/text.h"
+#include "model/workload/request-record.h"
 
 #include <algorithm>
 #include <array>
@@ -279,7 +280,8 @@ OutcomeOfError(const std::string& error)
     // v3_server.go:processInternalRaftRequestOnce, v3rpc/key.go), or drops the proposal
     // (raft.go:stepLeader, stepCandidate). "database space exceeded" is not one of them:
     // apply.go:quotaApplierV3 reports it for a put that it has carried out.
-    constexpr std::array<std::string_view, 8> REFUSALS{
+    constexpr std::array<std::string_view, 9> REFUSALS{
+        API_SERVER_DOWN,
         "too many requests",
         "request is too large",
         "proposal dropped",

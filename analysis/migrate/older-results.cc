@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/migrate/older-results.h"
 
+#include "analysis/results/inferred-timelines.h"
 #include "analysis/results/phases.h"
 #include "model/base/contains.h"
 
@@ -87,10 +88,39 @@ UpgradeSummary(Summary& run, const std::optional<Scenario>& scenario)
     {
         AddHealthyPhase(run);
     }
+    AddInferredTimelines(run.facts);
     if (!run.facts.conditions && scenario)
     {
         run.facts.conditions = ConditionsOf(*scenario);
     }
+}
+
+void
+AddLoadBegin(RunFacts& facts, const std::vector<RequestRecord>& requests)
+{
+    const auto first = std::ranges::find(requests, false, &RequestRecord::warmup);
+    if (!facts.loadBegin && first != requests.end())
+    {
+        facts.loadBegin = first->start;
+    }
+}
+
+void
+AddInferredTimelines(RunFacts& facts)
+{
+    if (facts.timelines || !facts.outcomes)
+    {
+        return;
+    }
+    std::map<std::string, std::vector<Window>> gaps; // A summary has only the longest of each.
+    for (const auto& [name, server] : facts.outcomes->apiServers)
+    {
+        if (server.longestOutage)
+        {
+            gaps[name] = {server.longestOutage->time};
+        }
+    }
+    facts.timelines = InferTimelines(facts, gaps);
 }
 
 void

@@ -15,6 +15,12 @@ namespace etcdlab
 /// determine. A summary that has them stays as it is.
 void UpgradeSummary(Summary& run, const std::optional<Scenario>& scenario = {});
 
+/// Early results do not say when their measured load began.
+void AddLoadBegin(RunFacts& facts, const std::vector<RequestRecord>& requests);
+
+/// Results before 0.7.0 have no timelines, nor have those of 0.7.0's `emulate` and ns-3 programs.
+void AddInferredTimelines(RunFacts& facts);
+
 /// Results before 0.5.0 do not record faults. Add those of the scenario that were not random.
 /// @param requests by their starts
 void AddPlannedFaults(RunFacts& facts,

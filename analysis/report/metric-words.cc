@@ -39,36 +39,26 @@ WordingOf(const study::MetricInfo& metric, const study::Runs& runs)
     {
         return {"-", "unknown"};
     }
-    const auto* atLeast = std::ranges::any_of(readings, &Reading::isLowerBound) ? "at least " : "";
-    const auto* soFar = std::ranges::any_of(readings, &Reading::isUncertain) ? " so far" : "";
-    std::erase_if(readings, [](const Reading& each) { return each.unbounded == Unbounded::NO; });
+    std::erase_if(readings, [](const Reading& each) { return each.IsBounded(); });
     if (readings.empty())
     {
-        return {atLeast + AmountText(metric, mean, count > 1 ? halfWidth : 0) + soFar,
-                atLeast + AmountText(metric, mean) + soFar};
+        return {AmountText(metric, mean, count > 1 ? halfWidth : 0), AmountText(metric, mean)};
     }
     ValueWording words{"failed", "unbounded (it fails)"};
     if (readings.front().unbounded == Unbounded::OVERLOADED)
     {
         words = {"overloaded", "unbounded (overloaded)"};
     }
-    else if (readings.front().unbounded == Unbounded::DOWN_AT_END)
+    else if (readings.front().unbounded == Unbounded::LASTING)
     {
-        const auto percent = std::lround(100 * MeanReading(readings, &Reading::severity).mean);
+        const auto share = MeanReading(readings, &Reading::severity).mean;
+        const auto percent = TrimmedNumber(100 * share, share < 0.1 ? 1 : 0);
         const auto since = std::lround(MeanReading(readings, &Reading::since).mean);
-        words = percent < 100
+        words = percent != "100"
                     ? ValueWording{fmt::format("{} % from {} s", percent, since),
                                    fmt::format("{} % of the time from {} s on", percent, since)}
                     : ValueWording{fmt::format("from {} s on", since),
                                    fmt::format("the whole time from {} s on", since)};
-        // Unlike that of a timeline, the share of bad requests varies, and is known only for the end.
-        if (percent < 100 && metric.source == study::MetricSource::BAD_SECONDS)
-        {
-            words = {fmt::format("{} % at the end", percent),
-                     fmt::format("{} % of the time at the end of the run (bad since {} s)",
-                                 percent,
-                                 since)};
-        }
     }
     if (readings.size() < count)
     {
@@ -139,12 +129,7 @@ AsShownWith(study::MetricInfo metric, const std::vector<study::Contender>& all)
         metric.label = "Failures tolerated at the end";
         metric.clause.insert(metric.clause.rfind(' '), " at the end");
     }
-    else if (metric.path.starts_with(fmt::format("/latency_by_phase_ms/{}/", HEALTHY_PHASE)))
-    {
-        metric.label += ", healthy";
-        metric.clause.insert(0, "healthy ");
-    }
-    return metric;
+    return study::WithPhase(metric);
 }
 
 std::vector<const study::Runs*>

@@ -12,13 +12,6 @@ namespace etcdlab
 namespace
 {
 
-bool
-ProbeSucceeded(const kube::ApiRequest& probe)
-{
-    constexpr int NOT_FOUND = 404;
-    return probe.status == NOT_FOUND;
-}
-
 void
 CountFrom(Duration begin, kube::ClusterHistory& history)
 {
@@ -50,12 +43,22 @@ CountFrom(Duration begin, kube::ClusterHistory& history)
     }
 }
 
-void
-DescribeWindows(SummaryVisitor& v, const ResultKey& key, std::vector<Window>& windows)
+std::vector<Window>
+UntilSettled(const std::vector<Window>& windows, const Availability& seen)
 {
+    return Intersection(windows, {{Duration{0}, seen.settled.value_or(Duration::max())}});
+}
+
+void
+DescribeWindows(SummaryVisitor& v,
+                const ResultKey& key,
+                std::vector<Window>& windows,
+                const Availability& seen)
+{
+    const auto counted = UntilSettled(windows, seen);
     v.Group(key, InFile::ALWAYS, [&] {
-        v.Derived({"longest_s", "s", "the longest period"}, LongestLength(windows));
-        v.Derived({"total_s", "s", "the total length of all periods"}, TotalLength(windows));
+        v.Derived({"longest_s", "s", "the longest period"}, LongestLength(counted));
+        v.Derived({"total_s", "s", "the total length of all periods"}, TotalLength(counted));
         v.Field({"windows", "", "the periods"}, windows);
     });
 }
@@ -73,13 +76,27 @@ Availability::NodesNotReady() const
     return nodes.size();
 }
 
-ApiOutages
-FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed, Duration deadline)
+std::vector<kube::ApiRequest>
+ProbesAmong(std::span<const kube::ApiRequest> requests)
 {
     std::vector<kube::ApiRequest> probes;
     std::ranges::copy_if(requests, std::back_inserter(probes), [](const auto& request) {
         return request.component == kube::PROBE_COMPONENT;
     });
+    return probes;
+}
+
+bool
+ProbeSucceeded(const kube::ApiRequest& probe)
+{
+    constexpr int NOT_FOUND = 404;
+    return probe.status == NOT_FOUND;
+}
+
+ApiOutages
+FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed, Duration deadline)
+{
+    auto probes = ProbesAmong(requests);
     std::ranges::sort(probes, {}, &kube::ApiRequest::start);
     ApiOutages outages{deadline, {}, {}};
     std::vector<Duration> successes = {probed.start, probed.end};
@@ -116,6 +133,10 @@ MakeAvailability(const KubernetesResult& result)
     Availability availability;
     availability.begin = result.begin;
     availability.end = std::max(result.end - result.begin, Duration{0});
+    if (result.harmEnd != Duration::max())
+    {
+        availability.settled = result.harmEnd - result.begin;
+    }
     availability.history = result.history;
     CountFrom(result.begin, availability.history);
     const auto inRun = [&result](Window window) {
@@ -125,7 +146,7 @@ MakeAvailability(const KubernetesResult& result)
     std::vector<Window> disruptions;
     if (result.probed)
     {
-        auto api = FindApiOutages(result.api, {result.begin, result.end}, result.deadline);
+        auto api = FindApiOutages(result.probes, {result.begin, result.end}, result.deadline);
         std::ranges::transform(api.unavailable, api.unavailable.begin(), inRun);
         std::ranges::transform(api.degraded, api.degraded.begin(), inRun);
         disruptions = api.degraded;
@@ -138,7 +159,7 @@ MakeAvailability(const KubernetesResult& result)
             disruptions.push_back(window);
             (lost.component == kube::KUBE_SCHEDULER ? availability.schedulerIdle
                                                     : availability.controllersIdle) +=
-                window.Length();
+                TotalLength(UntilSettled({window}, availability));
         }
     }
     availability.disruptions = JoinedWindows(std::move(disruptions));
@@ -186,16 +207,19 @@ Describe(SummaryVisitor& v, kube::QueuedRequests& q)
     v.Field({"longest_wait_s", "s", "the longest time in a queue"}, q.longestWait);
 }
 
-void
-Describe(SummaryVisitor& v, ApiOutages& o)
+static void
+DescribeApi(SummaryVisitor& v, ApiOutages& o, const Availability& seen)
 {
     v.Field({"threshold_s",
              "s",
              "the scenario's `deadline`; a probe that takes longer counts as stalled"},
             o.threshold);
-    DescribeWindows(v, {"unavailable", "", "periods in which no probe succeeded"}, o.unavailable);
     DescribeWindows(
-        v, {"degraded", "", "periods in which some or all probes failed or stalled"}, o.degraded);
+        v, {"unavailable", "", "periods in which no probe succeeded"}, o.unavailable, seen);
+    DescribeWindows(v,
+                    {"degraded", "", "periods in which some or all probes failed or stalled"},
+                    o.degraded,
+                    seen);
 }
 
 void
@@ -204,13 +228,19 @@ Describe(SummaryVisitor& v, Availability& a)
     auto& h = a.history;
     v.Field({"begin_s", "s", "the simulated time from which all other times here count"}, a.begin);
     v.Field({"end_s", "s", "the end of the run"}, a.end);
+    v.Field({"settled_s",
+             "s",
+             "the time up to which totals count, if the run went on until it had settled"},
+            a.settled);
     DescribeWindows(v,
                     {"disrupted",
                      "",
                      "periods in which the API was degraded, or no controller or scheduler ran"},
-                    a.disruptions);
-    v.Field({"api", "", "what the probe saw; present only with faults or a changing network"},
-            a.api);
+                    a.disruptions,
+                    a);
+    v.Group({"api", "", "what the probe saw; present only with faults or a changing network"},
+            OnlyIf(a.api.has_value()),
+            [&] { DescribeApi(v, a.api ? *a.api : a.api.emplace(), a); });
     v.Field({"controllers_idle_s", "s", "total time in which no controller ran"},
             a.controllersIdle);
     v.Field({"scheduler_idle_s", "s", "total time in which no scheduler ran"}, a.schedulerIdle);

@@ -4,6 +4,8 @@
 
 #include "analysis/results/run-result.h"
 
+#include <span>
+
 namespace etcdlab
 {
 
@@ -29,10 +31,17 @@ struct Availability
     Duration schedulerIdle{0};
     kube::ClusterHistory history;
 
+    /// The time up to which totals count, if the run went on until it had settled.
+    std::optional<Duration> settled = {};
+
     bool operator==(const Availability&) const = default;
 
     std::uint64_t NodesNotReady() const;
 };
+
+std::vector<kube::ApiRequest> ProbesAmong(std::span<const kube::ApiRequest> requests);
+
+bool ProbeSucceeded(const kube::ApiRequest& probe);
 
 /// @param requests those of other components than the probe are ignored
 ApiOutages FindApiOutages(const std::vector<kube::ApiRequest>& requests,

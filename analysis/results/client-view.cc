@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/client-view.h"
 
+#include "analysis/results/availability.h"
 #include "analysis/results/downtime.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/statistics.h"
@@ -15,164 +16,167 @@ namespace etcdlab
 namespace
 {
 
-/// Adds up the bad requests, which it takes in the order of their starts.
-class BadRequests
+/// Bad time is recorded by the second, or by as many seconds as keep a long run to this many steps.
+constexpr std::int64_t MOST_BAD_STEPS = 200;
+
+std::int64_t
+Senders(const Scenario& scenario)
 {
-  public:
-    BadRequests(const Scenario& scenario, const RunResult& result)
-        : m_outcomes(result.facts.outcomes.value()),
-          m_begin(result.facts.loadBegin.value_or(Duration{0})),
-          m_step(BadTimeStep(result.facts)),
-          m_rate(scenario.kubernetes ? 0 : scenario.workload.rate)
-    {
-        const auto& faults = result.facts.faults;
-        m_view.deadline = scenario.deadline.value_or(DEFAULT_DEADLINE);
-        m_healthyUntil = scenario.NetworkChanges() ? m_begin
-                         : faults.empty()          ? Duration::max()
-                                                   : faults.front().record.start;
-    }
+    return scenario.kubernetes ? 1 : std::ssize(scenario.ClientNodes());
+}
 
-    void Add(std::string_view sender, Window time, bool succeeded)
+/// The times that the bad requests stand for. Those of different senders overlap.
+/// @param end at which a request that still waits is given up
+std::vector<Window>
+BadTimes(const Scenario& scenario, std::span<const SentRequest> requests, Duration end)
+{
+    const auto deadline = scenario.deadline.value_or(DEFAULT_DEADLINE);
+    std::vector<Window> times;
+    std::vector<const SentRequest*> latest(Senders(scenario));
+    for (const auto& request : requests)
     {
-        if (time.start < m_begin)
+        const auto* previous = std::exchange(latest.at(request.sender), &request);
+        if (previous != nullptr && previous->IsBad(deadline))
         {
-            return;
+            times.push_back({previous->time.start, request.time.start});
         }
-        m_view.end = time.start;
-        auto& open = m_open[sender];
-        if (open)
-        {
-            Count(sender, {open->start, time.start});
-        }
-        const bool isBad = !succeeded || time.Length() > m_view.deadline;
-        open = isBad ? std::optional(time) : std::nullopt;
-        m_view.bad += isBad ? 1 : 0;
-        m_view.badWhileHealthy +=
-            isBad && std::min(time.end, time.start + m_view.deadline) < m_healthyUntil ? 1 : 0;
     }
-
-    /// @param senders how many there are at least, because one that is down may have sent nothing
-    /// @param withoutAny when none of them ran
-    ClientView Finish(std::size_t senders, const std::vector<Window>& withoutAny = {})
+    const double rate =
+        scenario.kubernetes ? 1 / ToSeconds(kube::PROBE_INTERVAL) : scenario.workload.rate;
+    for (const auto* last : latest)
     {
-        for (const auto& [sender, open] : m_open)
+        if (last != nullptr && last->IsBad(deadline))
         {
-            if (open) // A longer load would have sent its next request at this time.
-            {
-                const auto interval =
-                    m_rate > 0 ? Duration(std::llround(1e9 / m_rate)) : open->Length();
-                Count(sender, {open->start, open->start + interval});
-            }
+            // A longer load would have sent its next request at this time.
+            const auto next = rate > 0 ? last->time.start + Duration(std::llround(1e9 / rate))
+                                       : std::min(last->time.end, end);
+            times.push_back({last->time.start, next});
         }
-        const auto all =
-            static_cast<std::int64_t>(std::max({senders, m_open.size(), std::size_t{1}}));
-        for (const auto& time : withoutAny)
-        {
-            Spread(time, all);
-        }
-        auto& periods = m_view.periods;
-        for (const auto& [start, bad] : m_steps)
-        {
-            m_view.badTime += bad;
-            const double share = SixDecimals(ToSeconds(bad) / ToSeconds(all * m_step));
-            if (periods.empty() || periods.back().time.end < start || periods.back().share != share)
-            {
-                periods.push_back({{start, start}, share});
-            }
-            periods.back().time.end += m_step;
-        }
-        m_view.badTime /= all;
-        return m_view;
     }
+    return times;
+}
 
-  private:
-    /// A request stands for no time after its API server has gone down.
-    void Count(std::string_view sender, Window time)
-    {
-        if (const auto server = m_outcomes.apiServers.find(std::string(sender));
-            server != m_outcomes.apiServers.end())
-        {
-            const auto down = Intersection({time}, server->second.down);
-            time.end = down.empty() ? time.end : down.front().start;
-        }
-        Spread(time, 1);
-    }
-
-    void Spread(Window time, std::int64_t senders)
+std::vector<BadPeriod>
+InSteps(const std::vector<Window>& badTimes, std::int64_t senders, Window load)
+{
+    const Duration step =
+        std::chrono::seconds(1 + load.Length() / std::chrono::seconds(MOST_BAD_STEPS));
+    std::map<Duration, Duration> byStep;
+    for (auto time : badTimes)
     {
         while (time.start < time.end)
         {
-            const auto step = time.start - (time.start - m_begin) % m_step;
-            m_steps[step] += senders * (std::min(time.end, step + m_step) - time.start);
-            time.start = step + m_step;
+            const auto start = time.start - (time.start - load.start) % step;
+            byStep[start] += std::min(time.end, start + step) - time.start;
+            time.start = start + step;
         }
     }
-
-    const Outcomes& m_outcomes;
-    Duration m_begin;
-    Duration m_step;
-    double m_rate;
-    Duration m_healthyUntil{0};
-    std::map<std::string_view, std::optional<Window>>
-        m_open;                           //!< Each sender's last request, if bad.
-    std::map<Duration, Duration> m_steps; //!< The bad time of all senders, by the start of a step.
-    ClientView m_view;
-};
-
-ClientView
-ViewOfKubernetes(BadRequests bad, const KubernetesResult& cluster)
-{
-    constexpr int TOO_MANY_REQUESTS = 429;
-    constexpr int SERVER_ERROR = 500;
-    std::vector<const kube::ApiRequest*> requests;
-    for (const auto& request : cluster.api)
+    std::vector<BadPeriod> periods;
+    for (const auto& [start, bad] : byStep)
     {
-        if (request.component == kube::PROBE_COMPONENT || request.component.starts_with("kubelet/"))
+        const double share = SixDecimals(ToSeconds(bad) / ToSeconds(senders * step));
+        if (periods.empty() || periods.back().time.end < start || periods.back().share != share)
         {
-            requests.push_back(&request);
+            periods.push_back({{start, start}, share});
         }
+        periods.back().time.end += step;
     }
-    std::ranges::stable_sort(requests, {}, &kube::ApiRequest::start);
-    for (const auto* request : requests)
+    return periods;
+}
+
+/// Until the first fault, on a network that does not change.
+Duration
+HealthyUntil(const Scenario& scenario, const RunFacts& facts)
+{
+    if (scenario.NetworkChanges())
     {
-        const int status = request->status; // 0 without a response
-        bad.Add(request->component,
-                {request->start, request->end},
-                status > 0 && status < SERVER_ERROR && status != TOO_MANY_REQUESTS);
+        return Duration{0};
     }
-    return bad.Finish(1);
+    return facts.faults.empty() ? Duration::max() : facts.faults.front().record.start;
 }
 
 } // namespace
 
-ClientView
-ViewOfClients(const Scenario& scenario, const RunResult& result)
+std::vector<SentRequest>
+SentRequestsOf(const Scenario& scenario, const RunResult& result)
 {
-    BadRequests bad(scenario, result);
+    std::vector<SentRequest> sent;
     if (result.kubernetes)
     {
-        return ViewOfKubernetes(std::move(bad), *result.kubernetes);
+        for (const auto& probe : result.kubernetes->probes)
+        {
+            sent.push_back({.time = {probe.start, probe.end}, .succeeded = ProbeSucceeded(probe)});
+        }
+        std::ranges::sort(sent, {}, [](const auto& request) { return request.time.start; });
+        return sent;
     }
+    const auto nodes = scenario.ClientNodes();
     for (const auto& request : result.requests)
     {
-        bad.Add(request.client, {request.start, request.end}, Succeeded(&request));
+        if (request.start >= result.facts.loadBegin)
+        {
+            const auto sender = std::ranges::find(nodes, request.client) - nodes.begin();
+            sent.push_back({.time = {request.start, request.end},
+                            .sender = static_cast<std::uint32_t>(sender),
+                            .succeeded = Succeeded(&request)});
+        }
     }
-    const auto& outcomes = result.facts.outcomes.value();
-    const auto begin = result.facts.loadBegin.value_or(Duration{0});
-    const auto duration = scenario.workload.duration;
-    const Window load{begin,
-                      duration > Duration{0} ? begin + duration : result.facts.simulatedTime};
-    const auto allDown = Intersection({load}, outcomes.WithoutApiServer());
-    const auto withoutAny = TotalLength(allDown);
-    auto view = bad.Finish(outcomes.apiServers.size(), allDown);
-    for (const auto& [name, server] : outcomes.apiServers)
+    return sent;
+}
+
+double
+BadShare(const Scenario& scenario, std::span<const SentRequest> requests, Window time)
+{
+    const auto bad = TotalLength(Intersection(BadTimes(scenario, requests, time.end), {time}));
+    return ToSeconds(bad) / ToSeconds(Senders(scenario) * time.Length());
+}
+
+Harm
+HarmToClients(const RunFacts& facts)
+{
+    const auto clients = facts.clients.value_or(ClientView());
+    const auto cutOff = HarmOf(MeanOfApiServers(facts.timelines.value_or(Timelines())), {});
+    Timeline timeline;
+    for (const auto& [time, share] : clients.periods)
     {
-        view.unsentTime += (TotalLength(Intersection({load}, server.down)) - withoutAny) /
-                           std::ssize(outcomes.apiServers);
+        timeline.push_back({.time = time, .share = 1 - share});
     }
-    view.bad +=
-        static_cast<std::uint64_t>(std::llround(ToSeconds(withoutAny) * scenario.workload.rate *
-                                                static_cast<double>(outcomes.apiServers.size())));
+    const bool isSettled = facts.settling || facts.faults.empty();
+    auto harm = HarmWithShare(
+        timeline, isSettled ? clients.lastingShare : cutOff.lastingShare, facts.settling);
+    // A step of the bad periods may begin before its cause.
+    harm.since = std::max(harm.since,
+                          facts.faults.empty() ? Duration{0} : facts.faults.front().record.start);
+    return harm;
+}
+
+ClientView
+ViewOfClients(const Scenario& scenario,
+              const RunFacts& facts,
+              std::span<const SentRequest> requests)
+{
+    ClientView view{.deadline = scenario.deadline.value_or(DEFAULT_DEADLINE)};
+    const Window counted{facts.loadBegin.value_or(Duration{0}), HarmEnd(facts.settling)};
+    const auto healthyUntil = HealthyUntil(scenario, facts);
+    for (const auto& request : requests)
+    {
+        const auto [start, end] = request.time;
+        view.end = start;
+        if (request.IsBad(view.deadline) && start < counted.end)
+        {
+            ++view.bad;
+            view.badWhileHealthy += std::min(end, start + view.deadline) < healthyUntil ? 1 : 0;
+        }
+    }
+    const Window load{counted.start,
+                      std::max(facts.simulatedTime, facts.settling ? counted.end : view.end)};
+    const auto times = BadTimes(scenario, requests, load.end);
+    view.badTime = TotalLength(Intersection(times, {counted})) / Senders(scenario);
+    view.periods = InSteps(times, Senders(scenario), load);
+    if (facts.settling)
+    {
+        view.lastingShare = SixDecimals(BadShare(scenario, requests, facts.settling->lastHorizon));
+    }
     return view;
 }
 
@@ -187,25 +191,24 @@ void
 Describe(SummaryVisitor& v, ClientView& c)
 {
     v.Field({"deadline_ms", "ms", "the scenario's `deadline`"}, c.deadline);
-    v.Field({"end_ms", "ms", "when the last request was sent, if one was measured"},
+    v.Field({"end_ms", "ms", "when the last request was sent, if one was"},
             c.end,
             OnlyIf(c.end > Duration{0}));
-    v.Field({"bad_requests",
-             "",
-             "requests that did not succeed within the deadline, including those that were due "
-             "while no API server ran"},
-            c.bad);
+    v.Field({"bad_requests", "", "requests that did not succeed within the deadline"}, c.bad);
     v.Field({"bad_while_healthy",
              "",
              "those of them that were bad before any fault, on a network that does not change"},
             c.badWhileHealthy);
     v.Field({"bad_s",
              "s",
-             "bad seconds: the time that bad requests stand for, averaged over the senders"},
+             "bad seconds: the share of the offered load that was bad, integrated over time"},
             c.badTime);
+    v.Field({"lasting_share", "", "share of the offered load that stays bad, if any does"},
+            c.lastingShare,
+            OnlyIf(c.lastingShare > 0));
     v.Field({"unsent_s",
              "s",
-             "time in which an API server was down while another one ran, averaged over all"},
+             "0, except in results before 0.8.0: the load of API servers that were down"},
             c.unsentTime);
     v.Field({"bad_periods",
              "",

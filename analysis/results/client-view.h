@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What clients experienced, by one rule: a request is bad unless it succeeds within the deadline.
 //
-// Each request stands for the time until its sender's next one, so the total does not grow with the
-// rate, and a closed loop that hangs counts in full. The view needs only the requests. It is therefore
-// the only one for slow disks, packet loss and overload, and for real members and users' own networks.
+// Bad seconds are the share of the offered load that is bad, integrated over time. Each API server is
+// offered an equal share, and a request stands for that share until the next one is offered there. So the
+// total does not grow with the rate, and a closed loop that hangs counts in full. The view needs only
+// the requests. It is therefore the only one for slow disks, packet loss and overload.
 #pragma once
 
-#include "analysis/results/outcomes.h"
+#include "analysis/results/harm.h"
+#include "analysis/results/sent-requests.h"
 
 #include <cstdint>
 #include <vector>
@@ -14,6 +16,7 @@
 namespace etcdlab
 {
 
+struct RunFacts;
 struct RunResult;
 struct Scenario;
 
@@ -28,23 +31,31 @@ struct BadPeriod
 struct ClientView
 {
     Duration deadline{0};
-    Duration end{
-        0}; //!< When the last request was sent. The view shows nothing of the time after it.
-    std::uint64_t bad = 0; //!< Requests since the start of the measured load.
+    Duration end{0};       //!< When the last request was sent.
+    std::uint64_t bad = 0; //!< Requests from the start of the measured load until HarmEnd.
     /// Those of them whose deadline passed before the first fault, on a network that does not change.
     std::uint64_t badWhileHealthy = 0;
-    /// The time that bad requests stand for, as a mean over the senders. It includes the time in
-    /// which no API server ran.
-    Duration badTime{0};
-    /// The time in which an API server was down while another one ran, as a mean over all of them.
-    Duration unsentTime{0};
-    /// When `badTime` occurred: their lengths times their shares add up to it.
-    std::vector<BadPeriod> periods;
+    Duration badTime{0};     //!< The bad seconds until HarmEnd.
+    double lastingShare = 0; //!< The share of the load that was bad in the last horizon.
+    Duration unsentTime{0};  //!< Only in results before 0.8.0, whose bad seconds omit this load.
+    std::vector<BadPeriod> periods = {};
     bool operator==(const ClientView&) const = default;
 };
 
-/// In a Kubernetes cluster, the senders are the probe and the kubelets.
-/// @param result with its requests, its faults, the start of its load and the API servers' `down`
-ClientView ViewOfClients(const Scenario& scenario, const RunResult& result);
+/// The load of a run that measured all of it. With Kubernetes, it is that of the API's probe.
+/// @param result with its requests and the start of its load
+std::vector<SentRequest> SentRequestsOf(const Scenario& scenario, const RunResult& result);
+
+/// The share of the offered load that was bad in a time. @param requests by their starts
+double BadShare(const Scenario& scenario, std::span<const SentRequest> requests, Window time);
+
+/// The two parts of the bad seconds. A run that did not go on until it had settled has the lasting
+/// share with which its API servers ended.
+Harm HarmToClients(const RunFacts& facts);
+
+/// @param requests by their starts
+ClientView ViewOfClients(const Scenario& scenario,
+                         const RunFacts& facts,
+                         std::span<const SentRequest> requests);
 
 } // namespace etcdlab

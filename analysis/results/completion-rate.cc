@@ -56,19 +56,6 @@ NeverCompleted(const RequestRecord& request)
     return request.outcome == NEVER_COMPLETED;
 }
 
-/// When a client's last downtime ended, or zero if it had none.
-Duration
-DownUntil(const RunResult& result, const std::string& client)
-{
-    const auto& outcomes = result.facts.outcomes;
-    if (!outcomes || !outcomes->apiServers.contains(client))
-    {
-        return {};
-    }
-    const auto& down = outcomes->apiServers.at(client).down;
-    return down.empty() ? Duration{0} : down.back().end;
-}
-
 /// A run ends early if its requests would wait forever, but the rest of its load still counts. Only
 /// the stop time of an ns-3 program cuts a load short.
 Duration
@@ -78,35 +65,7 @@ LatestEnd(const Scenario& scenario, const RunResult& result)
     return scenario.HasOwnNetwork() ? result.facts.simulatedTime : UNLIMITED;
 }
 
-/// If a fault stopped a closed loop before its count: when it would have ended at its earlier pace.
-/// @param own the measured requests of its client
-std::optional<Duration>
-EstimatedEnd(const Scenario& scenario, const RunResult& result, const RequestList& own)
-{
-    const auto& workload = scenario.workload;
-    const bool isStopped =
-        DownUntil(result, own.front()->client) > own.back()->start || NeverCompleted(*own.back());
-    if (!isStopped || workload.rate > 0 || workload.duration > Duration{0} ||
-        own.size() >= workload.count)
-    {
-        return std::nullopt;
-    }
-    // The pace is that until the last success, whose request takes a cycle too.
-    auto served = own.size();
-    while (served > 1 && !Succeeded(own[served - 1]))
-    {
-        --served;
-    }
-    const auto first = own.front()->start;
-    const auto last = own[served - 1]->start;
-    const auto cycle = own.front()->end - first + workload.thinkTime;
-    const auto rest = (last - first + cycle) *
-                      (static_cast<double>(workload.count - served) / static_cast<double>(served));
-    const auto limit = LatestEnd(scenario, result);
-    return rest < limit - last ? last + std::chrono::round<Duration>(rest) : limit;
-}
-
-/// When one client had sent or skipped its last request.
+/// When one client had sent its last request.
 /// @param own its measured requests  @param endOfAll the end of the whole load
 Duration
 EndOfOwnLoad(const Scenario& scenario,
@@ -116,7 +75,6 @@ EndOfOwnLoad(const Scenario& scenario,
 {
     const auto first = own.front()->start;
     const auto last = own.back()->start;
-    const auto downUntil = DownUntil(result, own.front()->client);
     const auto& workload = scenario.workload;
     if (workload.duration > Duration{0})
     {
@@ -124,16 +82,12 @@ EndOfOwnLoad(const Scenario& scenario,
         {
             const auto waited =
                 NeverCompleted(*own.back()) ? LatestEnd(scenario, result) : own.back()->end;
-            endOfAll = std::max({endOfAll, downUntil, waited});
+            endOfAll = std::max(endOfAll, waited);
         }
         return std::min(endOfAll, std::max(last, first + workload.duration));
     }
-    if (own.size() >= workload.count)
-    {
-        return last;
-    }
-    // It skipped the requests that were due while it was down, or a program has stopped it.
-    return downUntil > Duration{0} ? std::min(endOfAll, std::max(last, downUntil)) : endOfAll;
+    // With fewer requests, it hangs, its load has moved, or a program has stopped it.
+    return own.size() >= workload.count ? last : endOfAll;
 }
 
 } // namespace
@@ -156,12 +110,7 @@ CompletionRate(const Scenario& scenario, const RunResult& result, const Window& 
     auto firstEnd = load.end;
     for (const auto& own : MeasuredByClient(result.requests))
     {
-        const auto estimate = EstimatedEnd(scenario, result, own);
-        if (estimate && estimate != result.facts.simulatedTime) // A stop time is no estimate.
-        {
-            total.stopped.push_back(own.front()->client);
-        }
-        const auto end = estimate.value_or(EndOfOwnLoad(scenario, result, own, load.end));
+        const auto end = EndOfOwnLoad(scenario, result, own, load.end);
         ends[own.front()->client] = end;
         firstEnd = std::min(firstEnd, end);
     }
@@ -182,13 +131,7 @@ Window
 LoadPeriod(const Scenario& scenario, const RunResult& result)
 {
     const auto arrivals = ArrivalWindow(result.requests);
-    const auto duration = scenario.workload.duration;
-    auto end = arrivals.start + duration;
-    if (const auto& outcomes = result.facts.outcomes; outcomes && duration == Duration{0})
-    {
-        const auto down = outcomes->WithoutApiServer();
-        end = down.empty() ? end : down.back().end;
-    }
+    auto end = arrivals.start + scenario.workload.duration;
     // A run ends early if its requests would wait forever, but the rest of its load still counts.
     if (std::ranges::none_of(result.requests, NeverCompleted))
     {

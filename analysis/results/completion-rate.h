@@ -15,8 +15,6 @@ struct Throughput
 {
     double perSecond = 0;
     double halfWidth = 0; //!< Of its 95 % interval, from ten slices of the time.
-    /// The clients that a fault stopped before `workload.count`. The length of their load is estimated.
-    std::vector<std::string> stopped = {};
 
     /// The half-width as a share of the throughput.
     double Spread() const

@@ -11,9 +11,6 @@ namespace etcdlab
 namespace
 {
 
-/// Bad time is recorded by the second, or by as many seconds as keep a long run to this many steps.
-constexpr std::int64_t MOST_BAD_STEPS = 200;
-
 bool
 IsNotRunning(const Period& period)
 {
@@ -97,29 +94,6 @@ WeightedLength(const Timeline& timeline)
     return total;
 }
 
-Duration
-OutageAfterLoad(const RunFacts& facts)
-{
-    Timeline rest;
-    auto time = facts.clients.value_or(ClientView()).end;
-    for (auto period : MeanOfApiServers(facts.timelines.value_or(Timelines())))
-    {
-        if (period.time.start <= time && (time < period.time.end || period.downAtEnd))
-        {
-            period.time.start = std::exchange(time, period.time.end);
-            rest.push_back(period);
-        }
-    }
-    return IsDownAtEnd(rest) ? Duration{0} : WeightedLength(rest);
-}
-
-Duration
-BadTimeStep(const RunFacts& facts)
-{
-    const auto length = facts.simulatedTime - facts.loadBegin.value_or(Duration{0});
-    return std::chrono::seconds(1 + length / std::chrono::seconds(MOST_BAD_STEPS));
-}
-
 std::uint64_t
 ApiServersLost(const Timelines& timelines)
 {
@@ -132,14 +106,16 @@ std::optional<Period>
 LongestPodDowntime(const Summary& run)
 {
     const auto& cluster = run.kubernetes;
-    if (!run.facts.timelines || !cluster || !cluster->availability || cluster->pods.empty())
+    if (!run.facts.timelines || run.facts.timelines->isInferred || !cluster ||
+        !cluster->availability || cluster->pods.empty())
     {
         return std::nullopt;
     }
     Period longest;
     for (const auto& [site, timeline] : run.facts.timelines->kubelets)
     {
-        for (auto down : JoinedPeriods(timeline, IsNotRunning))
+        for (auto down :
+             TimelineUntil(JoinedPeriods(timeline, IsNotRunning), HarmEnd(run.facts.settling)))
         {
             if (const auto replaced = LastReplacement(*cluster->availability, down))
             {

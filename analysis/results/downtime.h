@@ -18,13 +18,6 @@ Timeline MeanOfApiServers(const Timelines& timelines);
 /// The length of the periods, each weighted by the share that was false.
 Duration WeightedLength(const Timeline& timeline);
 
-/// The weighted length of the rest of an outage during which the load ended. The clients did not see it.
-/// It is 0 if the outage never ends.
-Duration OutageAfterLoad(const RunFacts& facts);
-
-/// The steps in which the clients' bad time is recorded.
-Duration BadTimeStep(const RunFacts& facts);
-
 /// How many API servers were down at some time.
 std::uint64_t ApiServersLost(const Timelines& timelines);
 

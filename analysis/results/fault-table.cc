@@ -8,18 +8,6 @@
 namespace etcdlab
 {
 
-Duration
-LastFault(const Scenario& scenario)
-{
-    Duration last{0};
-    for (const auto& fault : scenario.faults)
-    {
-        last = std::max(last, fault.at + fault.Lasts().value_or(Duration{0}));
-    }
-    const auto& random = scenario.randomFaults;
-    return random ? std::max(last, random->until + random->forMax) : last;
-}
-
 std::string
 FaultTable(const FaultLog& log)
 {

@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Warns if a run's load cannot show the effect of its faults.
+// Warns if a run cannot show the effect of its faults.
 #pragma once
 
 #include "analysis/results/run-result.h"
-#include "helper/scenario/scenario.h"
 
 #include <optional>
 
 namespace etcdlab
 {
 
-/// The run, or an API server's load, ended before a fault.
-std::optional<Warning> FaultNotReachedWarning(const Scenario& scenario, const RunResult& result);
+inline constexpr const char* UNSETTLED_CODE = "unsettled";
 
-/// Faults count from the first measured request, when a distant API server may still be warming up.
-std::optional<Warning> FaultInWarmUpWarning(const Scenario& scenario, const RunResult& result);
+/// Something else than its answer ended the run, so that its metrics of harm have no values.
+Warning UnsettledWarning(const std::string& reason, const std::string& remedy);
 
-/// @param stopped the API servers that a fault stopped before `workload.count`
-std::optional<Warning> AssumedLoadLengthWarning(const std::vector<std::string>& stopped);
+bool IsUnsettled(const RunFacts& facts);
+
+/// For a run that etcdlab does not lead to its end, as with real members or in an ns-3 program.
+/// @param result with its outages
+std::optional<Warning> EarlyEndWarning(const Scenario& scenario, const RunResult& result);
 
 /// A TCP proxy balances connections, not requests.
 std::optional<Warning> FewConnectionsWarning(const Scenario& scenario, const RunFacts& facts);

@@ -47,6 +47,11 @@ class JsonNode
         return m_json.is_null();
     }
 
+    bool Is(const char* text) const
+    {
+        return m_json == text;
+    }
+
     bool Has(const std::string& key) const
     {
         return m_json.is_object() && m_json.contains(key);

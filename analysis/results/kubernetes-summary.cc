@@ -179,4 +179,18 @@ ReleasesText(const KubernetesSummary& summary)
     return text;
 }
 
+std::vector<Window>
+IdleTimes(const KubernetesSummary& cluster, std::string_view component)
+{
+    std::vector<Window> idle;
+    for (const auto& lost : cluster.lostLocks)
+    {
+        if (lost.component == component)
+        {
+            idle.push_back({lost.start, lost.end});
+        }
+    }
+    return idle;
+}
+
 } // namespace etcdlab

@@ -49,4 +49,7 @@ KubernetesSummary MakeKubernetesSummary(const KubernetesResult& result);
 /// A text for terminals: a line for each release, with its longest phases.
 std::string ReleasesText(const KubernetesSummary& summary);
 
+/// When no instance of a component held its lease, from the start of the load.
+std::vector<Window> IdleTimes(const KubernetesSummary& cluster, std::string_view component);
+
 } // namespace etcdlab

@@ -8,70 +8,11 @@
 namespace etcdlab
 {
 
-namespace
-{
-
-/// Whether the node controller has stopped evictions, and not only slowed them to one node in 100 s
-/// (--secondary-node-eviction-rate).
-bool
-HaveEvictionsStopped(const KubernetesResult& result)
-{
-    constexpr std::chrono::seconds SLOWEST_INTERVAL{100};
-    const auto& history = result.history;
-    Duration last{0};
-    for (const auto& outage : history.notReady)
-    {
-        last = std::max(last, outage.start + history.toleration.value_or(Duration{0}));
-    }
-    for (const auto& eviction : history.evictions)
-    {
-        last = std::max(last, eviction.time);
-    }
-    return !history.throttledZones.empty() && result.end - last > SLOWEST_INTERVAL;
-}
-
-/// Empty if the cluster has settled, or if it cannot move on because its API is down.
-std::string
-WhatIsPending(const KubernetesResult& result)
-{
-    const auto& history = result.history;
-    const auto down =
-        result.probed
-            ? FindApiOutages(result.api, {result.begin, result.end}, result.deadline).unavailable
-            : std::vector<Window>();
-    if (!down.empty() && down.back().end >= result.end)
-    {
-        return "";
-    }
-    if (const auto gap = std::ranges::find(result.lostLocks, false, &kube::LostLock::regained);
-        gap != result.lostLocks.end())
-    {
-        return "no instance of " + gap->component + " had taken over yet";
-    }
-    if (history.silentWorkers > 0)
-    {
-        return "the heartbeats of " + SpokenCount(history.silentWorkers, "worker") +
-               " were failing, but the node controller had not reacted";
-    }
-    return history.strandedPods == 0 || HaveEvictionsStopped(result)
-               ? ""
-               : SpokenCount(history.strandedPods, "pod") +
-                     " on NotReady nodes had not been evicted yet";
-}
-
-} // namespace
-
 std::vector<Warning>
 KubernetesWarnings(const kube::KubernetesConfig& config, const KubernetesResult& result)
 {
     const auto& history = result.history;
     std::vector<Warning> warnings;
-    if (const auto pending = WhatIsPending(result); !pending.empty())
-    {
-        warnings.push_back({"ended-too-early",
-                            "at the end of the run, " + pending +
-                                "; raise kubernetes.duration to see what follows"});
-    }
     if (!history.livenessRestarts.empty())
     {
         warnings.push_back({"api-server-restarts",

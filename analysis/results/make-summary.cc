@@ -122,27 +122,39 @@ AddRequests(const std::vector<RequestRecord>& requests,
     AddLatencies(std::move(waits), quantiles, summary);
 }
 
+PhaseStatistics
+StatisticsOfRequests(const RequestList& requests, const std::vector<std::string>& quantiles)
+{
+    std::vector<Duration> latencies;
+    for (const auto* request : requests)
+    {
+        if (Succeeded(request))
+        {
+            latencies.push_back(request->end - request->start);
+        }
+    }
+    const auto failed = requests.size() - latencies.size();
+    return {Rounded(MakeStatisticsWithFailures(std::move(latencies), failed, quantiles)), failed};
+}
+
 void
 AddPhases(const RunResult& result, const std::vector<std::string>& quantiles, Summary& summary)
 {
-    for (const auto& [phase, kinds] : RequestsByPhase(result))
+    std::map<std::string, RequestList> ofRun;
+    const auto phases = RequestsByPhase(result);
+    for (const auto& [phase, kinds] : phases)
     {
         for (const auto& [kind, requests] : kinds)
         {
-            std::vector<Duration> latencies;
-            for (const auto* request : requests)
-            {
-                if (Succeeded(request))
-                {
-                    latencies.push_back(request->end - request->start);
-                }
-            }
-            if (const auto ok = latencies.size(); ok > 0)
-            {
-                summary.phases[phase][kind] = {
-                    Rounded(MakeStatistics(std::move(latencies), quantiles)), requests.size() - ok};
-            }
+            summary.phases[phase][kind] = StatisticsOfRequests(requests, quantiles);
+            std::ranges::copy(requests, std::back_inserter(ofRun[kind]));
         }
+    }
+    if (!ofRun.empty())
+    {
+        const auto* kind = ofRun.contains(PHASE_WRITES) ? PHASE_WRITES : PHASE_ALL;
+        summary.wholeRun = phases.size() == 1 ? summary.phases.begin()->second.at(kind)
+                                              : StatisticsOfRequests(ofRun.at(kind), quantiles);
     }
 }
 

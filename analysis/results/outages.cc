@@ -2,7 +2,8 @@
 #include "analysis/results/outages.h"
 
 #include "analysis/results/downtime.h"
-#include "analysis/results/end-of-load.h"
+#include "analysis/results/fault-warnings.h"
+#include "analysis/results/inferred-timelines.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/phases.h"
 #include "analysis/results/request-gaps.h"
@@ -79,11 +80,16 @@ AddServerOutage(Outage outage, const Outcomes& outcomes, ApiServerOutcome& serve
 }
 
 void
-TakeFromTimelines(const Timelines& timelines,
+TakeFromTimelines(Timelines timelines,
+                  Duration end,
                   const std::vector<RequestRecord>& requests,
                   Duration deadline,
                   Outcomes& outcomes)
 {
+    for (auto& [name, timeline] : timelines.apiServers)
+    {
+        timeline = TimelineUntil(std::move(timeline), end);
+    }
     auto common = CommonPeriods(timelines, [](const Period& period) { return period.share == 0; });
     outcomes.writes = {deadline, WindowsOf(common), !IsDownAtEnd(common)};
     // Serializable reads need no leader, and the NOSPACE alarm rejects only writes.
@@ -111,8 +117,10 @@ TakeFromTimelines(const Timelines& timelines,
 }
 
 void
-TakeFromGaps(const std::vector<RequestRecord>& requests, Duration deadline, Outcomes& outcomes)
+TakeFromGaps(const std::vector<RequestRecord>& requests, Duration deadline, RunFacts& facts)
 {
+    auto& outcomes = facts.outcomes.value();
+    std::map<std::string, std::vector<Window>> gaps;
     outcomes.all = FindGaps(
         requests, [](const auto&) { return true; }, deadline);
     outcomes.writes = FindGaps(requests, IsWrite, deadline);
@@ -122,6 +130,7 @@ TakeFromGaps(const std::vector<RequestRecord>& requests, Duration deadline, Outc
             requests,
             [&client = name](const auto& each) { return each.client == client; },
             deadline);
+        gaps[name] = own.windows;
         for (const auto& time : own.windows)
         {
             const bool isOpen = own.lowerBound && time == own.windows.back();
@@ -134,6 +143,7 @@ TakeFromGaps(const std::vector<RequestRecord>& requests, Duration deadline, Outc
                             server);
         }
     }
+    facts.timelines = InferTimelines(facts, gaps);
 }
 
 } // namespace
@@ -159,44 +169,35 @@ AddOutages(const Scenario& scenario, RunResult& result)
             SilencesUntil(result.requests,
                           std::max(result.requests.back().start, *facts.loadBegin + load.duration));
     }
-    const auto leaderless =
-        LeaderlessWindows(outcomes.reigns, {result.requests.front().start, facts.simulatedTime});
-    if (!leaderless.empty())
+    if (!outcomes.failover)
     {
-        outcomes.failover = std::ranges::max(leaderless, {}, &Window::Length);
+        outcomes.failover =
+            LongestFailover(outcomes.reigns, {result.requests.front().start, facts.simulatedTime});
     }
-    facts.clients = ViewOfClients(scenario, result);
-    const auto deadline = scenario.deadline.value_or(DEFAULT_DEADLINE);
-    if (facts.timelines)
+    if (!facts.clients)
     {
-        TakeFromTimelines(*facts.timelines, result.requests, deadline, outcomes);
-        if (JudgeEndOfLoad(facts, result.kubernetes.has_value()).isTooEarly)
-        {
-            facts.warnings.push_back({"load-ended",
-                                      "the load ended before the cluster had recovered, so the bad "
-                                      "seconds are only a lower bound, and failed requests cannot "
-                                      "be compared; raise the load's duration or count"});
-        }
+        facts.clients = ViewOfClients(scenario, facts, SentRequestsOf(scenario, result));
+    }
+    const auto deadline = scenario.deadline.value_or(DEFAULT_DEADLINE);
+    if (facts.timelines && !facts.timelines->isInferred)
+    {
+        TakeFromTimelines(
+            *facts.timelines, HarmEnd(facts.settling), result.requests, deadline, outcomes);
         return;
     }
-    TakeFromGaps(result.requests, deadline, outcomes);
-    if (ClusterOutages(outcomes).lowerBound)
+    TakeFromGaps(result.requests, deadline, facts);
+    if (const auto warning = EarlyEndWarning(scenario, result))
     {
-        facts.warnings.push_back({"load-ended",
-                                  "the load ended during an outage, so the outage's length is only "
-                                  "a lower bound; raise the load's duration or count"});
+        facts.warnings.push_back(*warning);
     }
 }
 
-Duration
-LongestDownTime(const Outcomes& outcomes)
+std::optional<Window>
+LongestFailover(const std::vector<Reign>& reigns, Window within)
 {
-    Duration longest{0};
-    for (const auto& [name, server] : outcomes.apiServers)
-    {
-        longest = std::max(longest, TotalLength(server.down));
-    }
-    return longest;
+    const auto leaderless = LeaderlessWindows(reigns, within);
+    return leaderless.empty() ? std::nullopt
+                              : std::optional(std::ranges::max(leaderless, {}, &Window::Length));
 }
 
 bool

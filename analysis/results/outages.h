@@ -7,13 +7,14 @@
 namespace etcdlab
 {
 
-/// Give a result the clients' view, and complete its outcomes: the outages, the failover and the API
-/// servers. The outages come from the timelines, or else from the gaps between successes.
+/// Complete a result's outcomes: the outages and the API servers. Add the clients' view and the
+/// failover unless it has them. The outages come from the timelines. Without
+/// any, they are the gaps between successes, from which it infers timelines.
 /// @param result with its requests, faults and reigns, and its timelines if it has any
 void AddOutages(const Scenario& scenario, RunResult& result);
 
-/// The largest total time for which one API server was down.
-Duration LongestDownTime(const Outcomes& outcomes);
+/// The longest time without a leader in a window, if there was one.
+std::optional<Window> LongestFailover(const std::vector<Reign>& reigns, Window within);
 
 /// Whether one API server's outage is more than its share of the cluster's. API servers recover
 /// within a few requests of each other.

@@ -192,8 +192,9 @@ Describe(SummaryVisitor& v, Outcomes& o)
              "ms",
              "time between the first and the last request in which no leader had a quorum"},
             o.leaderless);
-    v.Derived({"failover_ms", "ms", "failover time: the longest period without a leader"},
-              o.failover.value_or(Window{}).Length());
+    v.Derived(
+        {"failover_ms", "ms", "failover time: the longest period without a leader; 0 without one"},
+        o.failover.value_or(Window{}).Length());
     v.Field({"failover", "", "start and end of that period"}, o.failover);
     v.Map("api_servers",
           {"<node>", "", "requests and outages of this API server"},

@@ -69,17 +69,6 @@ Unavailability::Total() const
     return TotalLength(windows);
 }
 
-std::vector<Window>
-Outcomes::WithoutApiServer() const
-{
-    auto down = apiServers.empty() ? std::vector<Window>() : apiServers.begin()->second.down;
-    for (const auto& [name, server] : apiServers)
-    {
-        down = Intersection(down, server.down);
-    }
-    return down;
-}
-
 Duration
 Outcomes::LongestOutage() const
 {

@@ -53,7 +53,7 @@ struct Unavailability
 
     bool StaysDown() const
     {
-        return !windows.empty() && !recovered && !lowerBound;
+        return !windows.empty() && !recovered;
     }
 };
 
@@ -123,7 +123,7 @@ struct Outage
 
     bool StaysDown() const
     {
-        return !recovered && !lowerBound;
+        return !recovered;
     }
 
     /// An outage that never ends is worse than any that does.
@@ -186,8 +186,6 @@ struct Outcomes
     std::map<std::string, ApiServerOutcome> apiServers = {};
     bool operator==(const Outcomes&) const = default;
 
-    /// When all API servers were down.
-    std::vector<Window> WithoutApiServer() const;
     /// Of any API server, or of the whole cluster.
     Duration LongestOutage() const;
 };

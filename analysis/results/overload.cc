@@ -420,8 +420,8 @@ BottleneckOf(const RunResult& result)
 std::vector<std::string>
 LaggingMembers(const RunResult& result)
 {
-    constexpr double MOST_BEHIND = 0.1; // of all entries
-    constexpr double MOST_SECONDS = 1;  // longer than any RTT on earth
+    constexpr double MOST_BEHIND = 0.1;          // of all entries
+    constexpr std::chrono::seconds UNDER_WAY{1}; // longer than any RTT on earth
     std::vector<std::string> lagging;
     const auto& facts = result.facts;
     if (result.requests.empty())
@@ -436,11 +436,14 @@ LaggingMembers(const RunResult& result)
         applied.empty()
             ? 1
             : applied[std::min(result.quorum.Others(applied.size()), applied.size() - 1)]);
-    const double seconds = ToSeconds(facts.simulatedTime - result.requests.front().start);
+    // A member that keeps up may still lack these.
+    const auto recent = std::ranges::count_if(result.requests, [&](const auto& request) {
+        return IsWrite(request) && request.end > facts.simulatedTime - UNDER_WAY;
+    });
     for (const auto& member : facts.members)
     {
-        const double behind = 1 - static_cast<double>(member.appliedIndex) / ofQuorum;
-        if (member.appliedIndex > 0 && behind > MOST_BEHIND && behind * seconds > MOST_SECONDS)
+        const auto reached = static_cast<double>(member.appliedIndex + recent);
+        if (member.appliedIndex > 0 && 1 - reached / ofQuorum > MOST_BEHIND)
         {
             lagging.push_back(member.name);
         }

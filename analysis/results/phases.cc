@@ -15,79 +15,46 @@ class PhaseClock
 {
   public:
     explicit PhaseClock(const RunFacts& facts)
-        : m_timelines(facts.timelines)
+        : m_timelines(facts.timelines.value_or(Timelines()))
     {
-        bool hasAction = false;
-        Duration last{0};
         for (const auto& fault : facts.faults)
         {
-            const auto& record = fault.record;
-            if (record.target.empty())
+            if (fault.record.target.empty())
             {
                 continue;
             }
-            m_healthyUntil = std::min(m_healthyUntil, record.start);
-            last = std::max(last, record.end.value_or(record.start));
-            if (TraitsOf(record.type).ending.empty())
-            {
-                hasAction = true;
-            }
-            else
+            m_healthyUntil = std::min(m_healthyUntil, fault.record.start);
+            if (!IsOperation(fault))
             {
                 m_inEffect.push_back(TimeInEffect(fault, facts));
             }
         }
         m_inEffect = JoinedWindows(std::move(m_inEffect));
-        m_changedFrom = hasAction ? last : Duration::max();
     }
 
-    /// nullptr if the request belongs to no phase.
     const char* PhaseOf(const RequestRecord& request) const
     {
-        if (request.end < m_healthyUntil)
-        {
-            return HEALTHY_PHASE;
-        }
-        if (!ReachesLeader(request))
-        {
-            return nullptr;
-        }
-        if (std::ranges::any_of(m_inEffect, [&request](const Window& fault) {
-                return fault.start <= request.start && request.start < fault.end;
-            }))
-        {
-            return DEGRADED_PHASE;
-        }
-        return request.start >= m_changedFrom ? CHANGED_PHASE : nullptr;
+        const auto overlaps = [&request](const Window& fault) {
+            return fault.start <= request.end && request.start < fault.end;
+        };
+        return request.end < m_healthyUntil                ? HEALTHY_PHASE
+               : !ReachesLeader(request)                   ? OUTAGE_PHASE
+               : std::ranges::any_of(m_inEffect, overlaps) ? DEGRADED_PHASE
+                                                           : CHANGED_PHASE;
     }
 
   private:
     bool ReachesLeader(const RequestRecord& request) const
     {
-        if (!m_timelines)
-        {
-            return false;
-        }
-        const auto own = m_timelines->apiServers.find(request.client);
-        return own == m_timelines->apiServers.end() ||
+        const auto own = m_timelines.apiServers.find(request.client);
+        return own == m_timelines.apiServers.end() ||
                IsTrueThroughout(own->second, {request.start, request.end + Duration{1}});
     }
 
-    const std::optional<Timelines>& m_timelines;
+    Timelines m_timelines;
     Duration m_healthyUntil = Duration::max();
     std::vector<Window> m_inEffect;
-    Duration m_changedFrom{0};
 };
-
-/// Whether a fault stays in effect for good. So does an action that changes who leads or votes,
-/// unless it starts a member, whose catch-up ends.
-bool
-Lasts(const LoggedFault& fault, const RunFacts& facts)
-{
-    using enum FaultEffect;
-    return HasEffect(fault.record.type, {MOVES_LEADER, PROMOTES_MEMBER, REMOVES_MEMBER}) ||
-           TimeInEffect(fault, facts).end == Duration::max();
-}
 
 } // namespace
 
@@ -115,11 +82,9 @@ IsDisturbed(const RunFacts& facts)
 }
 
 bool
-HasOnlyLastingFaults(const RunFacts& facts)
+IsOperation(const LoggedFault& fault)
 {
-    return HadFaults(facts) && std::ranges::all_of(facts.faults, [&facts](const auto& fault) {
-               return fault.record.target.empty() || Lasts(fault, facts);
-           });
+    return TraitsOf(fault.record.type).ending.empty();
 }
 
 Window
@@ -152,9 +117,9 @@ RequestsByPhase(const RunResult& result)
     std::map<std::string, std::map<std::string, RequestList>> phases;
     for (const auto& request : result.requests)
     {
-        if (const auto* phase = request.warmup ? nullptr : clock.PhaseOf(request))
+        if (!request.warmup)
         {
-            auto& kinds = phases[phase];
+            auto& kinds = phases[clock.PhaseOf(request)];
             kinds[PHASE_ALL].push_back(&request);
             if (const bool isWrite = IsWrite(request); isWrite || IsRead(request))
             {
@@ -169,7 +134,8 @@ const LatencyStatistics*
 PhaseLatency(const Summary& run, const char* phase, const char* kind)
 {
     const auto kinds = run.phases.find(phase);
-    return kinds != run.phases.end() && kinds->second.contains(kind)
+    return kinds != run.phases.end() && kinds->second.contains(kind) &&
+                   kinds->second.at(kind).latency.count > 0
                ? &kinds->second.at(kind).latency
                : nullptr;
 }

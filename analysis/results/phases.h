@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Latency by phase. Under faults, a mean over the whole run would mostly measure the run's length.
+// Puts every measured request into exactly one phase. Under faults, a mean over the whole run would
+// mostly measure the run's length.
 #pragma once
 
 #include "analysis/results/measured-requests.h"
@@ -15,11 +16,11 @@ namespace etcdlab
 
 /// Requests that ended before the first fault, or all if there was none.
 inline constexpr const char* HEALTHY_PHASE = "healthy";
-/// Requests that were sent while a fault was in effect, and whose API server's timeline was fully true
-/// until they ended. A run without timelines has none.
+/// Later ones that overlap a time in which their API server could not write, on some or all connections.
+inline constexpr const char* OUTAGE_PHASE = "outage";
+/// Those of the others that overlap a fault.
 inline constexpr const char* DEGRADED_PHASE = "degraded";
-/// The same for requests that were sent after the last fault, if one of them was a single action, such as
-/// adding a member or moving the leader.
+/// The rest. They follow a repair, or an operation such as adding a member.
 inline constexpr const char* CHANGED_PHASE = "changed";
 
 inline constexpr const char* PHASE_WRITES = "writes";
@@ -29,9 +30,8 @@ inline constexpr const char* PHASE_ALL = "all";
 /// Whether a request reads keys. Some, such as Status, are neither reads nor writes.
 bool IsRead(const RequestRecord& request);
 
-/// Whether there were faults, and none of them ends. After one that does, a run cannot tell its backlog
-/// from the lasting effect of another.
-bool HasOnlyLastingFaults(const RunFacts& facts);
+/// Whether a fault is a single action, such as adding a member, and so is never in effect.
+bool IsOperation(const LoggedFault& fault);
 
 /// When a fault was in effect. A later fault ends it too, if that starts its member again. The end is
 /// Duration::max() if there was none.

@@ -38,7 +38,7 @@ HasFailures(const RunResult& result)
 
 RunLength::RunLength(const Scenario& scenario)
     : m_attempt(scenario),
-      m_automatic(scenario.AutomaticLengths())
+      m_automatic(scenario.HasSteadyState() ? scenario.AutomaticLengths() : AutomaticConfig())
 {
 }
 
@@ -122,7 +122,7 @@ RunLength::Extend(const SteadyState& state, const RunResult& result)
 Scenario
 WithLengthsOf(Scenario scenario, const Summary& run)
 {
-    if (const auto automatic = scenario.AutomaticLengths(); automatic != AutomaticConfig())
+    if (scenario.HasSteadyState() && scenario.AutomaticLengths() != AutomaticConfig())
     {
         const auto clients = scenario.ClientNodes().size();
         scenario.workload.warmup = run.warmup / clients;

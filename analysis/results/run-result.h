@@ -4,6 +4,7 @@
 
 #include "analysis/results/client-view.h"
 #include "analysis/results/conditions.h"
+#include "analysis/results/harm.h"
 #include "analysis/results/line-use.h"
 #include "analysis/results/outcomes.h"
 #include "analysis/results/run-course.h"
@@ -205,7 +206,8 @@ struct RunFacts
     std::optional<Timelines> timelines = {}; //!< Not of real members or users' networks.
     std::optional<ClientView> clients = {};
     std::optional<Conditions> conditions = {};
-    bool hadControlRun = false; //!< Whether `bottleneck` is that of a control run.
+    bool hadControlRun = false;            //!< Whether `bottleneck` is that of a control run.
+    std::optional<Settling> settling = {}; //!< Only if the run went on until it had settled.
     bool operator==(const RunFacts&) const = default;
 };
 
@@ -236,9 +238,12 @@ struct KubernetesResult
     std::vector<kube::LostLock> lostLocks = {};
     kube::ClusterHistory history = {};
     Duration end{0};
-    /// Whether the probe ran from `begin` to `end`. Its requests are in `api`.
+    /// Whether the probe ran from `begin` to `end`.
     bool probed = false;
     Duration deadline = DEFAULT_DEADLINE; //!< The scenario's.
+    /// Those that ended until `end`. The other requests above are only the measured ones.
+    std::vector<kube::ApiRequest> probes = {};
+    Duration harmEnd = Duration::max(); //!< See HarmEnd.
 };
 
 /// The values of a metric, e.g. by node or by member.

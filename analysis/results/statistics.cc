@@ -14,24 +14,36 @@ namespace etcdlab
 LatencyStatistics
 MakeStatistics(std::vector<Duration> samples, const std::vector<std::string>& quantiles)
 {
-    if (samples.empty())
-    {
-        return {};
-    }
-    std::sort(samples.begin(), samples.end());
-    const Duration sum = std::accumulate(samples.begin(), samples.end(), Duration{0});
+    return samples.empty() ? LatencyStatistics()
+                           : MakeStatisticsWithFailures(std::move(samples), 0, quantiles);
+}
+
+LatencyStatistics
+MakeStatisticsWithFailures(std::vector<Duration> samples,
+                           std::uint64_t failed,
+                           const std::vector<std::string>& quantiles)
+{
+    std::ranges::sort(samples);
+    const auto ok = static_cast<double>(samples.size());
+    const auto quantile = [&](double share) {
+        const double rank = share * (ok + static_cast<double>(failed) - 1);
+        return failed == 0     ? Quantile(samples, share)
+               : rank > ok - 1 ? FAILED_LATENCY
+                               : Quantile(samples, rank / std::max(1.0, ok - 1));
+    };
     std::map<std::string, double> further;
     for (const auto& name : quantiles)
     {
-        further[name] = Quantile(samples, QuantileShare(name).value());
+        further[name] = quantile(QuantileShare(name).value());
     }
+    const Duration sum = std::accumulate(samples.begin(), samples.end(), Duration{0});
     return {.count = samples.size(),
-            .mean = Milliseconds(sum) / static_cast<double>(samples.size()),
-            .p50 = Quantile(samples, 0.50),
-            .p90 = Quantile(samples, 0.90),
-            .p99 = Quantile(samples, 0.99),
-            .min = Milliseconds(samples.front()),
-            .max = Milliseconds(samples.back()),
+            .mean = samples.empty() ? FAILED_LATENCY : Milliseconds(sum) / ok,
+            .p50 = quantile(0.50),
+            .p90 = quantile(0.90),
+            .p99 = quantile(0.99),
+            .min = samples.empty() ? FAILED_LATENCY : Milliseconds(samples.front()),
+            .max = samples.empty() ? FAILED_LATENCY : Milliseconds(samples.back()),
             .quantiles = std::move(further)};
 }
 

@@ -5,6 +5,7 @@
 #include "model/base/units.h"
 
 #include <cstdint>
+#include <limits>
 #include <map>
 #include <optional>
 #include <string>
@@ -33,6 +34,15 @@ struct LatencyStatistics
 /// @param quantiles the names of further quantiles
 LatencyStatistics MakeStatistics(std::vector<Duration> samples,
                                  const std::vector<std::string>& quantiles = {});
+
+/// The value of a statistic that a failed request decides. It is worse than any number.
+inline constexpr double FAILED_LATENCY = std::numeric_limits<double>::infinity();
+inline constexpr const char* FAILED_LATENCY_TEXT = "failed";
+
+/// The same, but quantiles rank further requests that failed after all samples.
+LatencyStatistics MakeStatisticsWithFailures(std::vector<Duration> samples,
+                                             std::uint64_t failed,
+                                             const std::vector<std::string>& quantiles);
 
 /// The share that a quantile's name stands for: 0.999 for "p99.9". Empty if it is no such name.
 std::optional<double> QuantileShare(std::string_view name);

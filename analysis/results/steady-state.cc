@@ -247,7 +247,6 @@ class Analysis
             const auto rate =
                 CompletionRate(m_scenario, m_result, LoadPeriod(m_scenario, m_result));
             m_state.throughput = rate.perSecond;
-            m_state.stopped = rate.stopped;
             return rate.Spread();
         }
         return m_open ? MeasureArrivals() : MeasureCycles();

@@ -31,8 +31,7 @@ struct Imprecision
 
 struct SteadyState
 {
-    double throughput = 0;                 //!< Of all clients, per second.
-    std::vector<std::string> stopped = {}; //!< See Throughput::stopped.
+    double throughput = 0; //!< Of all clients, per second.
     Intervals intervals = {};
     Imprecision widest = {};
     Imprecision ofUntil = {}; //!< Of the metric that the scenario's `until` names.

@@ -64,6 +64,11 @@ class SummaryWriter : public SummaryVisitor
         return value;
     }
 
+    OrderedJson JsonOf(double number) const
+    {
+        return number == FAILED_LATENCY ? OrderedJson(FAILED_LATENCY_TEXT) : OrderedJson(number);
+    }
+
     OrderedJson JsonOf(Duration time) const
     {
         return m_seconds ? ToSeconds(time) : std::round(Milliseconds(time) * 1e6) / 1e6;
@@ -148,7 +153,7 @@ class SummaryReader : public SummaryVisitor
         }
         else if constexpr (std::is_same_v<T, double>)
         {
-            field = node.Number();
+            field = node.Is(FAILED_LATENCY_TEXT) ? FAILED_LATENCY : node.Number();
         }
         else if constexpr (std::is_same_v<T, bool>)
         {

@@ -192,7 +192,8 @@ void Describe(SummaryVisitor& v, KubernetesSummary& k);
 void Describe(SummaryVisitor& v, Availability& a);
 void Describe(SummaryVisitor& v, Outcomes& o);
 void Describe(SummaryVisitor& v, Window& w);
-void Describe(SummaryVisitor& v, Timelines& t);
+void Describe(SummaryVisitor& v, Timelines& t, Duration harmEnd);
+void Describe(SummaryVisitor& v, Settling& s);
 void Describe(SummaryVisitor& v, Conditions& c);
 void Describe(SummaryVisitor& v, ClientView& c);
 

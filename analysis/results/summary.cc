@@ -184,7 +184,7 @@ Describe(SummaryVisitor& v, CatchUp& c)
              "how long it was behind, from its start or from hearing a leader, in steps of 100 ms"},
             c.length);
     v.Field({"snapshots", "", "snapshots that it received in that time"}, c.snapshots);
-    v.Field({"finished", "", "whether it caught up before the load ended"}, c.finished);
+    v.Field({"finished", "", "whether it caught up before the run ended"}, c.finished);
     v.Field({"losing_ground",
              "",
              "whether it was no closer after its last progress than after its first"},
@@ -335,13 +335,18 @@ DescribeWaits(SummaryVisitor& v, Summary& s)
         const ResultKey each{
             "<kind>",
             "",
-            "latency of the `writes`, `reads` or `all` requests that succeeded in the "
-            "[phase](results.md#availability) `healthy`, `degraded` or `changed`"};
+            "latency of the `writes`, `reads` or `all` requests in the [phase](results.md#phases) "
+            "`healthy`, `outage`, `degraded` or `changed`. Percentiles rank failed requests last, "
+            "and the other values omit them. A value that failed requests decide is `\"failed\"`"};
         for (const auto& phase : v.KeysOf("<phase>", s.phases, {HEALTHY_PHASE}))
         {
             v.Map(phase, each, s.phases[phase]);
         }
     });
+    v.Field({"latency_of_run_ms",
+             "",
+             "the same for the writes of all phases, or for all requests if there are no writes"},
+            s.wholeRun);
     v.Map("watch_delay_ms",
           {"<node>",
            "",
@@ -369,7 +374,8 @@ Describe(SummaryVisitor& v, Summary& s)
     v.Field({"transport", "", "the scenario's transport; `ns-3` in an ns-3 program"},
             f.transport,
             InFile::NEWER);
-    v.Field({"simulated_time_s", "s", "time at which the last request ended"}, f.simulatedTime);
+    v.Field({"simulated_time_s", "s", "time at which the last measured request ended"},
+            f.simulatedTime);
     v.Field(
         {"load_start_ms", "ms", "time at which the measured load started; faults count from it"},
         f.loadBegin);
@@ -445,11 +451,16 @@ Describe(SummaryVisitor& v, Summary& s)
              "etcd leases that expired because they were not renewed; absent if there were none"},
             f.expiredLeases,
             OnlyIf(!f.expiredLeases.empty()));
-    v.Field({"timelines",
+    v.Field({"settling",
              "",
-             "the [availability](results.md#availability); absent with real etcd and in an ns-3 "
-             "program"},
-            f.timelines);
+             "present if the run went on [until it had settled](results.md#the-length-of-a-run)"},
+            f.settling);
+    v.Group({"timelines", "", "the [availability](results.md#availability)"},
+            OnlyIf(f.timelines.has_value()),
+            [&] {
+                Describe(
+                    v, f.timelines ? *f.timelines : f.timelines.emplace(), HarmEnd(f.settling));
+            });
     const auto pods = LongestPodDowntime(s);
     auto downtime = pods.value_or(Period()).time.Length();
     v.Field({"pod_downtime_s",

@@ -22,7 +22,7 @@ namespace etcdlab
 /// The requests of one kind in one phase.
 struct PhaseStatistics
 {
-    LatencyStatistics latency; //!< Of those that succeeded.
+    LatencyStatistics latency; //!< See MakeStatisticsWithFailures.
     std::uint64_t failed = 0;
     bool operator==(const PhaseStatistics&) const = default;
 };
@@ -50,8 +50,10 @@ struct Summary
     Traffic traffic; //!< of the measured load; older results have none
     std::optional<KubernetesSummary> kubernetes;
     std::map<std::string, MetricValues> metrics; //!< by name; only those that the scenario asks for
-    /// See RequestsByPhase. A kind without a successful request is left out.
+    /// See RequestsByPhase.
     std::map<std::string, std::map<std::string, PhaseStatistics>> phases;
+    /// The writes of all phases, or all requests if there are no writes.
+    std::optional<PhaseStatistics> wholeRun;
     bool operator==(const Summary&) const = default;
 };
 

@@ -140,23 +140,26 @@ Describe(SummaryVisitor& v, Period& p)
 }
 
 void
-Describe(SummaryVisitor& v, Timelines& t)
+Describe(SummaryVisitor& v, Timelines& t, Duration harmEnd)
 {
-    v.Field({"end_ms",
-             "ms",
-             "the end of the load, the last fault or the last change, whichever is latest"},
-            t.end);
-    v.Derived({"no_quorum_ms",
-               "ms",
-               "total time without a quorum; a lower bound if there is none at the end"},
-              TotalLength(WindowsOf(t.quorum)));
+    v.Field({"end_ms", "ms", "the time up to which they were observed"}, t.end);
+    v.Field(
+        {"inferred",
+         "",
+         "present and true if they were inferred from the requests, which do not show the quorum"},
+        t.isInferred,
+        OnlyIf(t.isInferred));
+    v.Derived({"no_quorum_ms", "ms", "total time without a quorum until the run had settled"},
+              t.isInferred
+                  ? std::nullopt
+                  : std::optional(TotalLength(WindowsOf(TimelineUntil(t.quorum, harmEnd)))));
     v.Derived({"no_commit_ms", "ms", "total time in which no leader could commit; likewise"},
-              TotalLength(WindowsOf(t.commit)));
+              TotalLength(WindowsOf(TimelineUntil(t.commit, harmEnd))));
     v.Derived({"cut_off_ms",
                "ms",
                "total time in which a running API server could not reach a leader that commits, as "
                "the mean over them and their connections; likewise"},
-              WeightedLength(MeanOfApiServers(t)));
+              WeightedLength(TimelineUntil(MeanOfApiServers(t), harmEnd)));
     v.Derived({"api_servers_lost", "", "number of API servers that were down at some time"},
               ApiServersLost(t));
     v.Derived({"split_brains", "", "number of periods in `two_clusters`"},

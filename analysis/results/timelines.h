@@ -52,8 +52,7 @@ using Timeline = std::vector<Period>;
 
 struct Timelines
 {
-    Duration end{
-        0}; //!< The end of the load, the last fault or the last change, whichever is later.
+    Duration end{0}; //!< Up to which they were observed.
     Timeline quorum;
     Timeline commit;
     std::map<std::string, Timeline> apiServers;
@@ -61,6 +60,7 @@ struct Timelines
     std::vector<Window> twoClusters;          //!< When leaders of different clusters could commit.
     /// How many further members may fail at the end. It is unset unless one leader can commit then.
     std::optional<std::uint64_t> toleratedFailures;
+    bool isInferred = false; //!< See InferTimelines.
     bool operator==(const Timelines&) const = default;
 };
 

@@ -45,14 +45,9 @@ WarningKinds()
                  "the run is too short to sample slow fsyncs or packet losses that the scenario "
                  "describes"),
         OfResult("until-not-met", SPEED, "the run ended before its `until` was met"),
-        OfResult("no-steady-state",
-                 NONE,
-                 "the statistics of a run with Kubernetes, logged requests or a changing network "
-                 "vary over time"),
         OfResult("assumed-disk-tail",
                  LATENCY,
                  "the result depends on fsync latencies above the last given percentile"),
-        OfResult("trace-not-played", ALL, "the run ended before the first row of a link's trace"),
         OfResult("loss-limited",
                  SPEED | AVAILABILITY,
                  "the load is close to what TCP can carry over a lossy link, where the model is "
@@ -93,18 +88,6 @@ WarningKinds()
                  ALL,
                  "a member serves no clients, because its RTT to the leader reaches etcd's peer "
                  "dial timeout"),
-        OfResult("fault-not-reached",
-                 CLIENTS | LATENCY | THROUGHPUT,
-                 "the load, or that of an API server, ended before a fault began, so only the "
-                 "timelines show its effect"),
-        OfResult("fault-in-warm-up",
-                 CLIENTS | LATENCY | THROUGHPUT,
-                 "a fault started during an API server's warm-up, so the statistics omit part of "
-                 "its effect"),
-        OfResult("assumed-load-length",
-                 THROUGHPUT,
-                 "a closed loop stopped before `workload.count`, so the throughput is averaged "
-                 "over an estimated time"),
         OfResult("fault-without-effect",
                  ALL,
                  "a fault of an ns-3 program was over before the load began, or affected no "
@@ -113,28 +96,15 @@ WarningKinds()
                  OVERALL_LATENCY,
                  "requests of a sweep's run failed, and `latency_ms` omits them; "
                  "`latency_with_timeouts_ms` includes timeouts"),
-        OfResult("api-server-down",
-                 OVERALL_LATENCY,
-                 "an API server of a sweep's run was down and sent no requests, which can make "
-                 "latencies and failures look better"),
         OfResult(
-            "no-recovery",
+            "lasting-outage",
             OUTAGES | CLIENTS | KUBERNETES,
-            "a sweep's run ended during an outage, whose length is therefore only a lower bound"),
-        OfResult(
-            "no-new-leader",
-            TIMELINES,
-            "a sweep's run ended without a leader, so its failover time is only a lower bound"),
-        OfResult(
-            "load-ended",
-            OUTAGES | CLIENTS,
-            "the load ended before the cluster had recovered, so bad seconds, and without "
-            "timelines the outage's length, are only lower bounds, and failed requests are not "
-            "compared"),
-        OfResult("sparse-requests",
-                 OUTAGES,
-                 "only in results before 0.7.0: writes were too far apart to measure an outage as "
-                 "short as the failover"),
+            "an outage in a sweep's run lasts until a repair, and its column has only the time "
+            "until the run had settled"),
+        OfResult("unsettled",
+                 AVAILABILITY,
+                 "an ns-3 program, `emulate` or the limit of requests ended the run before it had "
+                 "settled, so its metrics of outages and bad seconds have no values"),
         OfResult("few-connections",
                  AVAILABILITY,
                  "a proxy balanced fewer connections than there are members, so the effect of a "
@@ -142,10 +112,6 @@ WarningKinds()
         OfResult("never-completed", NONE, "some requests would have waited for ever"),
         OfResult(
             "release-failed", INSTALL, "a Helm release failed, so the run has no install time"),
-        OfResult("ended-too-early",
-                 KUBERNETES,
-                 "the run ended before a standby took over, workers became NotReady, or their pods "
-                 "were evicted"),
         OfResult(
             "api-server-restarts",
             KUBERNETES,
@@ -206,7 +172,8 @@ WarningKind
 KindOfWarning(std::string_view code)
 {
     const auto found = std::ranges::find(WarningKinds(), code, &WarningKind::code);
-    return found == WarningKinds().end() ? WarningKind{code, ""} : *found;
+    return found == WarningKinds().end() ? WarningKind{code, "a warning of another release"}
+                                         : *found;
 }
 
 } // namespace etcdlab

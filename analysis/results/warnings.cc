@@ -105,20 +105,10 @@ ObstacleWarning(const Scenario& scenario, const SteadyState& state, const RunRes
 }
 
 std::optional<Warning>
-PrecisionWarning(const Scenario& scenario, const SteadyState& state, const RunFacts& facts)
+PrecisionWarning(const Scenario& scenario, const SteadyState& state)
 {
     const auto& widest = state.widest;
-    if (!facts.faults.empty())
-    {
-        return std::nullopt; // Its latency is reported by phase.
-    }
-    if (!scenario.HasSteadyState() && widest.Factor() > 1)
-    {
-        return Warning{"no-steady-state",
-                       "latency and throughput vary during this run, so their statistics depend on "
-                       "its length and its seed"};
-    }
-    if (widest.Factor() <= 1)
+    if (!scenario.HasSteadyState() || widest.Factor() <= 1)
     {
         return std::nullopt;
     }
@@ -153,26 +143,6 @@ DiskTailWarning(const Scenario& scenario, const SteadyState& state)
                                SpokenTime(last) +
                                "), and slower fsyncs are assumed to take at most twice as long; "
                                "measure p99.9 with fio and add it to disk.sync_times"};
-        }
-    }
-    return std::nullopt;
-}
-
-std::optional<Warning>
-UnplayedTraceWarning(const Scenario& scenario, const RunFacts& facts)
-{
-    auto written = scenario.links;
-    written[{}] = scenario.defaultLink.value_or(LinkConfig());
-    const auto length = facts.simulatedTime - facts.loadBegin.value_or(Duration{0});
-    for (const auto& [ends, link] : written)
-    {
-        if (const auto& trace = link.trace; !trace.empty() && trace.front().at > length)
-        {
-            return Warning{
-                "trace-not-played",
-                "the run ended after " + SpokenTime(length) +
-                    ", before the first row of a trace at " + SpokenTime(trace.front().at) +
-                    "; its times count from the start of the load, so make them begin at 0"};
         }
     }
     return std::nullopt;
@@ -289,7 +259,7 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
     if (!late.empty())
     {
         warnings.push_back({"background-unused",
-                            "the run ended before the background flow " + SpokenList(late) +
+                            "the measurement ended before the background flow " + SpokenList(late) +
                                 " started; raise workload.duration or workload.count"});
     }
     else if (!scenario.background.empty() && anyLine(meets) == nullptr)
@@ -307,10 +277,6 @@ AddOutcomeWarnings(const Scenario& scenario,
                    const RunResult& result,
                    std::vector<Warning>& warnings)
 {
-    if (const auto warning = FaultNotReachedWarning(scenario, result))
-    {
-        warnings.push_back(*warning);
-    }
     for (const auto& member :
          result.facts.faults.empty() ? LaggingMembers(result) : std::vector<std::string>())
     {
@@ -445,12 +411,9 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
                                       : "a backlog grew before the database was full"});
     }
     const auto obstacle = ObstacleWarning(scenario, state, result);
-    for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state, facts),
+    for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state),
                                 DiskTailWarning(scenario, state),
                                 LossWarning(scenario, result),
-                                FaultInWarmUpWarning(scenario, result),
-                                AssumedLoadLengthWarning(state.stopped),
-                                UnplayedTraceWarning(scenario, facts),
                                 FewConnectionsWarning(scenario, facts)})
     {
         if (warning)

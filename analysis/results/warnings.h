@@ -24,7 +24,7 @@ struct WarningKind
 /// All that this release has. docs/reference/warnings.md lists them, too.
 std::span<const WarningKind> WarningKinds();
 
-/// A code of a later release has no meaning.
+/// A code of another release affects all metrics.
 WarningKind KindOfWarning(std::string_view code);
 
 /// "the leader's CPU (e1, 99 % busy)"

@@ -8,6 +8,29 @@ namespace
 {
 
 constexpr Duration CATCH_UP_POLL = std::chrono::milliseconds(100);
+/// A member that needs more catch-ups and snapshots after a fault keeps falling behind again.
+constexpr std::uint64_t MOST_ATTEMPTS = 4;
+
+bool
+IsReceivingSnapshot(const EtcdMember& member, const World& world)
+{
+    return std::ranges::any_of(world.GetMembers(), [&member](const auto& leader) {
+        const auto id = member.GetMemberId();
+        return leader->IsRunning() && leader->GetRaft().IsLeader() &&
+               leader->GetCluster() == member.GetCluster() &&
+               leader->GetRaft().GetConfState().IsMember(id) &&
+               leader->GetRaft().GetProgress(id).state == raft::ProgressState::SNAPSHOT;
+    });
+}
+
+/// Whether it reads its WAL, defragments, or loads a snapshot that has arrived.
+bool
+IsAtWorkOnDisk(const EtcdMember& member)
+{
+    return !member.GetDisk().IsStuck() &&
+           (member.IsStarting() || member.IsDefragmenting() ||
+            member.GetAppliedIndex() + 1 < member.GetRaft().GetLog().FirstIndex());
+}
 
 } // namespace
 
@@ -15,6 +38,7 @@ CatchUpMonitor::CatchUpMonitor(World& world)
     : m_world(world)
 {
     world.OnLoad([this] { Poll(); });
+    world.OnFault([this](const auto&) { m_attempts.clear(); });
 }
 
 void
@@ -26,6 +50,10 @@ CatchUpMonitor::Poll()
         {
             m_behind.erase(member->GetName());
             continue;
+        }
+        if (IsAtWorkOnDisk(*member))
+        {
+            CountAsProgress(*member);
         }
         auto& reached = m_reached[member->GetCluster()];
         const auto missing = reached.upper_bound(member->GetAppliedIndex());
@@ -51,10 +79,12 @@ CatchUpMonitor::LookAt(const EtcdMember& member, Duration lag)
         if (member.IsStarting() || (lag > timeout && Now() - member.GetLastHeard() < CATCH_UP_POLL))
         {
             m_behind.try_emplace(member.GetName(), Behind{Now(), snapshots, applied});
+            ++m_attempts[member.GetName()];
         }
         return;
     }
     auto& behind = found->second;
+    NoteProgress(member, lag, behind);
     auto& soFar = behind.soFar;
     soFar.length = Now() - behind.start;
     behind.snapshotsBefore =
@@ -71,6 +101,37 @@ CatchUpMonitor::LookAt(const EtcdMember& member, Duration lag)
         auto& longest = m_longest[member.GetName()];
         longest = std::ranges::max(soFar, longest, {}, &CatchUp::length);
         m_behind.erase(found);
+    }
+}
+
+/// A lag that only fluctuates is no progress, so it must fall below any value since its peak.
+void
+CatchUpMonitor::NoteProgress(const EtcdMember& member, Duration lag, Behind& behind)
+{
+    if (lag > behind.highestLag)
+    {
+        behind.highestLag = behind.lowestLag = lag;
+    }
+    else if (lag + CATCH_UP_POLL < behind.lowestLag)
+    {
+        behind.lowestLag = lag;
+        CountAsProgress(member);
+    }
+    const bool wasReceiving =
+        std::exchange(behind.isReceiving, IsReceivingSnapshot(member, m_world));
+    m_attempts[member.GetName()] += behind.isReceiving && !wasReceiving ? 1 : 0;
+    if (behind.isReceiving && !member.GetDisk().IsStuck())
+    {
+        CountAsProgress(member);
+    }
+}
+
+void
+CatchUpMonitor::CountAsProgress(const EtcdMember& member)
+{
+    if (m_attempts[member.GetName()] <= MOST_ATTEMPTS)
+    {
+        m_lastProgress = Now();
     }
 }
 

@@ -19,6 +19,13 @@ class CatchUpMonitor
 
     void Finish(RunFacts& facts) const;
 
+    /// When a member last gained ground, or was at work that will end: reading its WAL, defragmenting,
+    /// or receiving a snapshot.
+    Duration LastProgress() const
+    {
+        return m_lastProgress;
+    }
+
   private:
     struct Behind
     {
@@ -27,16 +34,23 @@ class CatchUpMonitor
         raft::Index applied;
         std::optional<Duration> firstLag = {}; //!< After its first progress.
         CatchUp soFar = {};
+        Duration highestLag{0};
+        Duration lowestLag{0}; //!< Since the highest.
+        bool isReceiving = false;
     };
 
     void Poll();
     void LookAt(const EtcdMember& member, Duration lag);
+    void NoteProgress(const EtcdMember& member, Duration lag, Behind& behind);
+    void CountAsProgress(const EtcdMember& member);
 
     World& m_world;
     /// For each cluster, when some member was first seen with an applied index.
     std::map<std::size_t, std::map<raft::Index, Duration>> m_reached;
     std::map<std::string, Behind> m_behind;
     std::map<std::string, CatchUp> m_longest;
+    Duration m_lastProgress{0};
+    std::map<std::string, std::uint64_t> m_attempts; //!< By member, since the last fault.
     Timer m_timer{[this] { Poll(); }};
 };
 

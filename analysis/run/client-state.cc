@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/client-state.h"
 
+#include "analysis/results/statistics.h"
 #include "model/kubernetes/api-server/component-client.h"
 
 #include <algorithm>
@@ -104,11 +105,39 @@ ClientState::OverChannels(const ns3::Node& from, const std::vector<GrpcChannel*>
     return Reach::MeanOf(ofChannels);
 }
 
+/// A Kubernetes API server has a channel for each resource, and most of them never write.
+Reach
+ClientState::OverWrites(const ns3::Node& from, const std::vector<GrpcChannel*>& channels)
+{
+    const auto writesOf = [this](const GrpcChannel* channel) {
+        const auto before = m_writesAtStart.find(channel);
+        const auto all = channel->Writes();
+        return before == m_writesAtStart.end() || before->second > all ? all : all - before->second;
+    };
+    auto used = channels;
+    std::erase_if(used, [&writesOf](const auto* channel) { return writesOf(channel) == 0; });
+    if (used.empty())
+    {
+        return OverChannels(from, channels);
+    }
+    double reaching = 0;
+    double all = 0;
+    for (auto* channel : used)
+    {
+        const auto writes = static_cast<double>(writesOf(channel));
+        reaching += writes * OfChannel(from, *channel).share;
+        all += writes;
+    }
+    auto reach = OverChannels(from, used);
+    reach.share = SixDecimals(reaching / all);
+    return reach;
+}
+
 Reach
 ClientState::OfApiServer(const kube::ApiServer& server)
 {
     const auto& node = *server.Setup().node;
-    const auto own = m_steady.contains(&node) ? Reach() : OverChannels(node, server.GetChannels());
+    const auto own = m_steady.contains(&node) ? Reach() : OverWrites(node, server.GetChannels());
     if (!server.AcceptsConnections() &&
         own.share > 0) // It listens as soon as its storages are connected.
     {
@@ -127,6 +156,21 @@ ClientState::AfterCluster(Reach own) const
 {
     const auto writes = m_cluster.Writes();
     return writes.share < 1 ? writes : own;
+}
+
+void
+ClientState::BeginLoad()
+{
+    if (const auto* kubernetes = m_world.GetKubernetes())
+    {
+        for (const auto& server : kubernetes->ApiServers())
+        {
+            for (const auto* channel : server->GetChannels())
+            {
+                m_writesAtStart[channel] = channel->Writes();
+            }
+        }
+    }
 }
 
 void

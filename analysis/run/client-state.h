@@ -26,6 +26,9 @@ class ClientState
                 ConnectionState& connections,
                 std::function<void()> changed);
 
+    /// The writes of the start-up say nothing about which channels the load uses.
+    void BeginLoad();
+
     /// Look at the API servers again, after ClusterState::Update.
     /// @param allChanged whether a member or a path has changed, which may affect every channel
     void Update(bool allChanged);
@@ -43,6 +46,7 @@ class ClientState
     Reach Along(const ns3::Node& from, GrpcChannel::Choice choice);
     Reach OfChannel(const ns3::Node& from, GrpcChannel& channel);
     Reach OverChannels(const ns3::Node& from, const std::vector<GrpcChannel*>& channels);
+    Reach OverWrites(const ns3::Node& from, const std::vector<GrpcChannel*>& channels);
     Reach OfApiServer(const kube::ApiServer& server);
     Reach OfKubelet(const kube::ComponentClient& client);
     Reach AfterCluster(Reach own) const;
@@ -59,6 +63,7 @@ class ClientState
     std::unordered_map<const GrpcChannel*, Reach> m_known;
     /// Kubernetes API servers whose channels all work, and have not changed.
     std::set<const ns3::Node*> m_steady;
+    std::unordered_map<const GrpcChannel*, std::uint64_t> m_writesAtStart;
     Lifetime m_life;
 };
 

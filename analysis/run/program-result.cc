@@ -2,6 +2,7 @@
 #include "analysis/run/program-result.h"
 
 #include "analysis/results/completion-rate.h"
+#include "analysis/results/fault-warnings.h"
 #include "analysis/results/headline.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/summary.h"
@@ -84,31 +85,13 @@ HasUnexplainedOutage(const Scenario& scenario, const RunResult& result)
            bottleneck != Utilization::DISK;
 }
 
-/// Empty if the usual analysis of a steady state applies.
-std::string
-WhyNoSteadyState(const ProgramWorld& world, const RunResult& result, const SteadyState& state)
+/// Whether the usual analysis of a steady state applies.
+bool
+HasSteadyLoad(const ProgramWorld& world, const RunResult& result, const SteadyState& state)
 {
-    if (result.kubernetes)
-    {
-        return "";
-    }
-    if (!world.ClientsAreAlike())
-    {
-        return "the clients differ in their settings, start times or stop times";
-    }
-    if (world.HasLateServer())
-    {
-        return "a member or a proxy started during the load";
-    }
-    if (HasUnexplainedOutage(world.GetScenario(), result))
-    {
-        return "service was interrupted without an injected fault, perhaps by a failed, lossy or "
-               "congested link";
-    }
-    return state.transient > 0 && !state.overload
-               ? "latency changed within the first " + std::to_string(state.transient) +
-                     " measured requests, because the network changed or Warmup is too low"
-               : "";
+    return result.kubernetes || (world.ClientsAreAlike() && !world.HasLateServer() &&
+                                 !HasUnexplainedOutage(world.GetScenario(), result) &&
+                                 (state.transient == 0 || state.overload));
 }
 
 /// The results of a Kubernetes cluster cover the time from its begin to the end of the simulation.
@@ -188,13 +171,14 @@ WarnOfEarlyStop(const ProgramWorld& world, RunResult& result)
     if (inFlight > 0 && isHeldUp)
     {
         facts.outcomes->writes.lowerBound = facts.outcomes->all.lowerBound = true;
-        std::erase_if(facts.warnings,
-                      [](const Warning& each) { return each.code == "load-ended"; });
-        facts.warnings.push_back({"load-ended",
-                                  "the simulation was stopped before the effect of a fault was "
-                                  "over, and the results omit " +
-                                      SpokenCount(static_cast<std::uint64_t>(inFlight), "request") +
-                                      " in flight; simulate longer"});
+        if (!IsUnsettled(facts))
+        {
+            facts.warnings.push_back(
+                UnsettledWarning("the simulation was stopped with " +
+                                     SpokenCount(static_cast<std::uint64_t>(inFlight), "request") +
+                                     " held up by a fault",
+                                 "simulate longer"));
+        }
     }
 }
 
@@ -224,7 +208,7 @@ CompleteProgramResult(const ProgramWorld& world, RunResult& result)
         ClipToRun(*result.kubernetes, facts.simulatedTime);
     }
     const auto state = AnalyzeSteadyState(scenario, result);
-    if (const auto reason = WhyNoSteadyState(world, result, state); reason.empty())
+    if (HasSteadyLoad(world, result, state))
     {
         AddSteadyState(scenario, state, result);
     }
@@ -234,13 +218,9 @@ CompleteProgramResult(const ProgramWorld& world, RunResult& result)
         const auto rate = world.ClientsAreAlike()
                               ? CompletionRate(scenario, result, ArrivalWindow(result.requests))
                               : CompletionRate(result.requests);
-        AddSteadyState(scenario, {.throughput = rate.perSecond, .stopped = rate.stopped}, result);
+        AddSteadyState(scenario, {.throughput = rate.perSecond}, result);
         facts.intervals.reset();
         facts.offeredPerSecond.reset();
-        facts.warnings.push_back(
-            {"no-steady-state",
-             reason + ", so the statistics may mix different conditions, have no confidence "
-                      "intervals, and are not checked for overload"});
     }
     RemoveFaultsWithoutEffect(scenario, result);
     WarnOfEarlyStop(world, result);

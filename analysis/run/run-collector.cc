@@ -3,11 +3,14 @@
 
 #include "analysis/results/build-commit.h"
 #include "analysis/results/fault-table.h"
+#include "analysis/results/fault-warnings.h"
 #include "analysis/results/kubernetes-summary.h"
 #include "analysis/results/outages.h"
 #include "analysis/run/catch-up-monitor.h"
 #include "analysis/run/link-traffic.h"
+#include "analysis/run/load-router.h"
 #include "analysis/run/logged-faults.h"
+#include "analysis/run/run-controller.h"
 #include "analysis/run/timeline-observer.h"
 #include "helper/scenario/control-plane.h"
 #include "helper/unreachable-members.h"
@@ -61,6 +64,22 @@ CollectPeers(const std::vector<ns3::Ptr<EtcdMember>>& members)
     return all;
 }
 
+/// Collect what has happened to the control plane, the workers and the pods until now.
+void
+CollectCourseOfKubernetes(const World& world, KubernetesResult& all)
+{
+    const auto& kubernetes = *world.GetKubernetes();
+    all.pods = kubernetes.GetCluster()->Phases().Rows();
+    all.lostLocks = kubernetes.GetCluster()->LostLocks();
+    all.history = kubernetes.History();
+    all.end = Now();
+    all.probes.clear();
+    for (const auto& server : kubernetes.ApiServers())
+    {
+        std::ranges::copy(ProbesAmong(server->Log().ApiRequests()), std::back_inserter(all.probes));
+    }
+}
+
 /// Collect what the API servers recorded. Their requests to etcd count as the run's requests.
 void
 CollectKubernetes(const World& world, RunResult& result)
@@ -85,10 +104,7 @@ CollectKubernetes(const World& world, RunResult& result)
         all.watches += server->EtcdWatches();
     }
     all.releases = kubernetes->Releases();
-    all.pods = kubernetes->GetCluster()->Phases().Rows();
-    all.lostLocks = kubernetes->GetCluster()->LostLocks();
-    all.history = kubernetes->History();
-    all.end = Now();
+    CollectCourseOfKubernetes(world, all);
     all.deadline = world.GetScenario().deadline.value_or(DEFAULT_DEADLINE);
     all.probed = ProbesApi(world.GetScenario());
     for (const auto& member : world.GetMembers())
@@ -216,13 +232,18 @@ RunCollector::RunCollector(World& world, Options options)
     {
         m_judge.emplace(world);
     }
-    if (options.timelines)
-    {
-        m_timelines = std::make_shared<TimelineObserver>(world);
-    }
     if (scenario.HasFaults())
     {
         m_catchUp = std::make_shared<CatchUpMonitor>(world);
+    }
+    if (options.isControlled)
+    {
+        m_timelines = std::make_shared<TimelineObserver>(world);
+        m_controller = std::make_shared<RunController>(world, *m_timelines, m_catchUp.get());
+        if (LoadRouter::AppliesTo(scenario))
+        {
+            m_router = std::make_shared<LoadRouter>(world, *m_timelines);
+        }
     }
     if (scenario.workload.rate > 0 && !scenario.kubernetes)
     {
@@ -243,10 +264,6 @@ RunCollector::Collect(RunResult& result)
     result.facts.warnings = m_unreachable;
     result.load = CollectLoad(scenario, m_world.GetWan(), m_warmup);
     CollectLines(m_world.GetWan(), Now(), result);
-    if (m_catchUp)
-    {
-        m_catchUp->Finish(result.facts);
-    }
     if (m_sampler)
     {
         result.samples = m_sampler->Finish();
@@ -277,13 +294,49 @@ RunCollector::Collect(RunResult& result)
     {
         result.monitoring = {prometheus->GetTargets(), prometheus->GetSeries().OpenMetrics()};
     }
-    if (m_timelines)
+    if (m_controller)
     {
-        result.facts.timelines = m_timelines->Finish(result.facts.outcomes->reigns);
-        result.facts.faults =
-            LoggedFaults(scenario, m_world.GetFaults()); // with those after the load
+        CollectSettled(result);
+    }
+    if (m_catchUp)
+    {
+        m_catchUp->Finish(result.facts);
     }
     AddOutages(scenario, result);
+}
+
+void
+RunCollector::CollectSettled(RunResult& result)
+{
+    const auto& scenario = m_world.GetScenario();
+    auto& facts = result.facts;
+    m_controller->Finish();
+    facts.settling = m_controller->GetSettling();
+    if (m_controller->IsUnsettled())
+    {
+        facts.warnings.push_back(UnsettledWarning(
+            "the run reached its limit of requests before it had settled", "lower the load"));
+    }
+    // A run that was abandoned has long been quiet, and reports an earlier end.
+    const auto end =
+        std::max(m_world.GetEnd(), facts.settling ? HarmEnd(facts.settling) : Duration{0});
+    const auto reigns = m_outcomes.Reigns(std::max(end, m_timelines->LastChange()));
+    facts.timelines = m_timelines->Finish(reigns, end);
+    facts.faults = LoggedFaults(scenario, m_world.GetFaults());
+    if (!result.requests.empty())
+    {
+        facts.outcomes->failover = LongestFailover(
+            reigns, {result.requests.front().start, std::min(end, HarmEnd(facts.settling))});
+    }
+    if (const auto* load = m_controller->GetLoad())
+    {
+        facts.clients = ViewOfClients(scenario, facts, load->Requests());
+    }
+    if (result.kubernetes)
+    {
+        CollectCourseOfKubernetes(m_world, *result.kubernetes);
+        result.kubernetes->harmEnd = HarmEnd(facts.settling);
+    }
 }
 
 void

@@ -16,6 +16,8 @@ namespace etcdlab
 {
 
 class CatchUpMonitor;
+class LoadRouter;
+class RunController;
 class TimelineObserver;
 
 /// Make it before the world runs. The world must outlive its use.
@@ -24,14 +26,16 @@ class RunCollector
   public:
     struct Options
     {
-        bool samples = false;   //!< Whether to sample the members, for members.csv.
-        bool judges = false;    //!< Whether to record the clients' history for Judge.
-        bool timelines = false; //!< Whether to record them. Collect then simulates on.
+        bool samples = false; //!< Whether to sample the members, for members.csv.
+        bool judges = false;  //!< Whether to record the clients' history for Judge.
+        /// Whether a RunController decides when the run ends. Only such a run has timelines.
+        bool isControlled = false;
     };
 
     RunCollector(World& world, Options options);
 
-    /// Call once, when the load has ended. It takes the clients' records.
+    /// Call once, when the measured load has ended. It takes the clients' records. A controlled run
+    /// then goes on until it has settled.
     void Collect(RunResult& result);
 
     /// See RunJudge::Settle. It does nothing unless Options::judges.
@@ -41,6 +45,8 @@ class RunCollector
     void Judge(RunResult& result) const;
 
   private:
+    void CollectSettled(RunResult& result);
+
     World& m_world;
     RunMetrics m_metrics;
     std::optional<MemberSampler> m_sampler;
@@ -48,7 +54,9 @@ class RunCollector
     std::optional<RunJudge> m_judge;
     std::optional<UtilizationMonitor> m_utilization;
     std::shared_ptr<CatchUpMonitor> m_catchUp;     //!< May be null.
-    std::shared_ptr<TimelineObserver> m_timelines; //!< May be null.
+    std::shared_ptr<TimelineObserver> m_timelines; //!< Null unless it is controlled.
+    std::shared_ptr<RunController> m_controller;   //!< Null unless it is controlled.
+    std::shared_ptr<LoadRouter> m_router;          //!< May be null.
     std::vector<LinkLoad> m_warmup;
     std::vector<Warning> m_unreachable;
 };

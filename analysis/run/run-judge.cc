@@ -157,22 +157,21 @@ RunJudge::IsSettled() const
     });
 }
 
-Duration
-RunJudge::FaultsOver() const
-{
-    return m_world.GetLoadBegin().value_or(Now()) + LastFault(m_world.GetScenario());
-}
-
 bool
 RunJudge::Settle()
 {
     m_world.GetConditions().End();
-    const auto start = std::max(FaultsOver(), Now());
+    const auto start = Now();
     while (Now() < start + AT_LEAST || (!IsSettled() && Now() < start + LIMIT))
     {
         m_world.RunOn(STEP);
     }
-    return IsSettled();
+    const bool isSettled = IsSettled();
+    for (const auto& client : m_world.GetClients())
+    {
+        client->Abandon(Now()); // Further requests that still wait may have had an effect.
+    }
+    return isSettled;
 }
 
 void

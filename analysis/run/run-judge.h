@@ -26,7 +26,7 @@ class RunJudge
     RunJudge& operator=(const RunJudge&) = delete;
 
     /**
-     * Call after World::Run. Simulates until all faults are over and all running members have
+     * Call when the faults and the load are over. Simulates until all running members have
      * applied the same entries. Until then an acknowledged write may still be on its way.
      *
      * @return false if members still differ after two minutes; the judgement is valid nevertheless
@@ -50,14 +50,14 @@ class RunJudge
     {
         std::map<std::size_t, check::WatchLog> logs; //!< by cluster
         std::size_t cluster = 0;                     //!< that it was last in
-        std::optional<Revision> resumes; //!< it asks for what happened from here on, and has no answer yet
+        std::optional<Revision>
+            resumes; //!< it asks for what happened from here on, and has no answer yet
     };
 
     void Follow(Watch& watch, const std::string& name, const WatchNews& news) const;
     std::size_t ClusterOf(const std::string& member) const;
     const EtcdMember& Furthest() const;
     bool IsSettled() const;
-    Duration FaultsOver() const;
     std::vector<check::ClusterLog> Clusters() const;
     void AddStores(std::vector<check::ClusterLog>& clusters) const;
     void AddOperations(std::vector<check::ClusterLog>& clusters) const;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/run-monitors.h"
 
-#include "analysis/results/fault-table.h"
 #include "analysis/results/loss-limit.h"
 #include "analysis/results/overload.h"
 #include "analysis/results/statistics.h"
@@ -25,8 +24,6 @@ constexpr Duration SHOWN_WAIT = std::chrono::seconds(10);
 /// After the client's own timeouts, TCP may be silent for this long (Linux: TCP_RTO_MAX), and gRPC
 /// between two attempts to connect (its maximum backoff). Twice that is safe.
 constexpr Duration LONGEST_BACKOFF = std::chrono::seconds(240);
-/// Without a keepalive, only TCP closes a dead connection (Linux: tcp_retries2 = 15).
-constexpr Duration TCP_GIVES_UP = std::chrono::seconds(925);
 /// Without faults, only a slow link keeps a request so long. PlainWorld gives up a little later.
 constexpr Duration PATIENCE_WITHOUT_FAULTS = std::chrono::seconds(3500);
 
@@ -215,16 +212,23 @@ UtilizationMonitor::Finish(RunResult& result) const
                   [&bypassed](const Utilization& each) { return Contains(bypassed, each.at); });
 }
 
-StallMonitor::StallMonitor(World& world)
-    : m_world(world)
+StallMonitor::StallMonitor(World& world, std::function<bool()> hasSettled)
+    : m_world(world),
+      m_hasSettled(std::move(hasSettled))
 {
-    world.OnRequestBegun([this](const auto&) {
-        ++m_waiting;
-        m_lastStart = Now();
+    world.OnRequestBegun([this](const auto& record) {
+        if (!record.isFurther)
+        {
+            ++m_waiting;
+            m_lastStart = Now();
+        }
     });
-    world.OnRequestEnded([this](auto, const auto&, const auto&, const auto*) {
-        --m_waiting;
-        m_lastEnd = Now();
+    world.OnRequestEnded([this](auto, const auto& record, const auto&, const auto*) {
+        if (!record.isFurther)
+        {
+            --m_waiting;
+            m_lastEnd = Now();
+        }
     });
     RunAt(STALL_POLL, [this] { Check(); });
 }
@@ -234,19 +238,16 @@ StallMonitor::Check()
 {
     const auto& scenario = m_world.GetScenario();
     const auto& client = scenario.client;
-    const auto closing = client.KeepaliveTime() > Duration{0}
-                             ? client.KeepaliveTime() + client.keepaliveTimeout
-                             : TCP_GIVES_UP;
     const auto patience = m_world.GetFaultLog().empty()
                               ? PATIENCE_WITHOUT_FAULTS
-                              : client.timeout + closing + LONGEST_BACKOFF;
-    const auto lastFault =
-        m_world.GetLoadBegin().value_or(m_world.GetBegin().value_or(Now())) + LastFault(scenario);
+                              : client.timeout + client.DeadConnectionTimeout() + LONGEST_BACKOFF;
+    const auto lastFault = m_world.GetLoadBegin().value_or(m_world.GetBegin().value_or(Now())) +
+                           scenario.LastScheduledEvent();
     const bool arriving = scenario.workload.rate > 0 &&
                           std::ranges::any_of(m_world.GetClients(), [this](const auto& each) {
                               return each->GetCompleted() + m_waiting < each->GetTotal();
                           });
-    if (m_waiting > 0 && !arriving &&
+    if (m_waiting > 0 && !arriving && m_hasSettled() &&
         Now() > std::max({m_lastStart, m_lastEnd, lastFault}) + patience)
     {
         m_world.Abandon(std::max({m_lastEnd, std::max(m_lastStart, lastFault) + SHOWN_WAIT}));

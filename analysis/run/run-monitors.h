@@ -53,13 +53,15 @@ class UtilizationMonitor
 class StallMonitor
 {
   public:
-    explicit StallMonitor(World& world);
+    /// @param hasSettled until it is true, the run goes on
+    StallMonitor(World& world, std::function<bool()> hasSettled);
 
   private:
     void Check();
 
     World& m_world;
-    std::uint64_t m_waiting = 0;
+    std::function<bool()> m_hasSettled;
+    std::uint64_t m_waiting = 0; //!< Apart from further requests.
     Duration m_lastStart{0};
     Duration m_lastEnd{0};
 };

@@ -26,7 +26,7 @@ RunOutcomes::RunOutcomes(World& world)
             {
                 m_reads.OnWrite(record.end, revision);
             }
-            else if (IsSerializable(request) && !record.warmup)
+            else if (IsSerializable(request) && !record.warmup && !record.isFurther)
             {
                 m_reads.OnRead(record.member, record.start, revision);
             }

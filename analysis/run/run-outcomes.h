@@ -23,6 +23,12 @@ class RunOutcomes
     /// Call after World::Run. @param requests of the run, by their starts
     Outcomes Finish(const std::vector<RequestRecord>& requests) const;
 
+    /// Who has led until a time, which may be later than the end of the measured load.
+    std::vector<Reign> Reigns(Duration until) const
+    {
+        return m_leaders.Reigns(until);
+    }
+
   private:
     World& m_world;
     LeaderHistory m_leaders;

@@ -105,6 +105,10 @@ void
 RunRecorder::FollowRequests()
 {
     m_world.OnRequestBegun([this](const RequestRecord& record) {
+        if (record.isFurther)
+        {
+            return;
+        }
         m_waiting.insert_or_assign(record.call, record).first->second.number = ++m_begun;
         m_lastCause = Now();
         Count(1); // requests that reach nobody fill the window, too

@@ -33,28 +33,31 @@ ResultSoFar(World& world, RunRecorder* recorder, const RunResult& collected)
     return collected.requests.empty() ? CollectSoFar(world) : collected;
 }
 
-/// The length of a closed loop with a duration depends on its throughput, which only the run shows.
+/// The length of a closed loop with a duration or with scheduled events depends on its throughput, which only the run shows.
 void
 LimitClosedLoop(World& world)
 {
     constexpr std::uint64_t REQUESTS_PER_ESTIMATE = 10'000; // 0.1 s of CPU time with "message"
     const auto& scenario = world.GetScenario();
     const auto& load = scenario.workload;
-    if (scenario.kubernetes || load.rate > 0 || load.duration == Duration{0})
+    const auto length = std::max(load.duration, scenario.LastScheduledEvent());
+    if (scenario.kubernetes || load.rate > 0 || length == Duration{0})
     {
         return;
     }
     // The requests that start together at the beginning say nothing about the throughput.
     const auto initial = load.concurrency * scenario.ClientNodes().size();
-    world.OnRequestBegun([&world, &load, initial, begun = std::uint64_t{0}](
+    world.OnRequestBegun([&world, length, initial, begun = std::uint64_t{0}](
                              const RequestRecord& request) mutable {
         if (request.warmup || ++begun <= initial || (begun - initial) % REQUESTS_PER_ESTIMATE != 0)
         {
             return;
         }
         const auto elapsed = ToSeconds(Now() - world.GetLoadBegin().value_or(Duration{0}));
-        CheckRequestCount(static_cast<double>(begun - initial) / elapsed * ToSeconds(load.duration),
-                          "workload.duration or workload.concurrency");
+        CheckRequestCount(static_cast<double>(begun - initial) / elapsed * ToSeconds(length),
+                          length == world.GetScenario().workload.duration
+                              ? "workload.duration or workload.concurrency"
+                              : "workload.concurrency or the time of the last event");
     });
 }
 
@@ -67,7 +70,8 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
     const auto soFar = [&] { return ResultSoFar(world, recorder, result); };
     const bool hasFaults = scenario.HasFaults();
     RunCollector collector(
-        world, {.samples = watch.samples, .judges = hasFaults && watch.judges, .timelines = true});
+        world,
+        {.samples = watch.samples, .judges = hasFaults && watch.judges, .isControlled = true});
     if (!watch.capture.empty())
     {
         world.GetWan().Capture(watch.capture);
@@ -77,7 +81,6 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
     {
         until.emplace(world);
     }
-    StallMonitor stalls(world);
     LimitClosedLoop(world);
     try
     {

@@ -98,12 +98,13 @@ struct RunWatch
 /**
  * Simulate a scenario and collect its results. A terminal on standard error shows the progress.
  *
- * Lengths that the scenario leaves open take several attempts (RunLength). `watch` sees each of them,
- * and the log has the last. During a control run (OverloadControl), it sees the finished attempt.
- * Requests that would wait for ever end the run, with a warning.
+ * A run with scheduled events goes on until it has settled (RunController). In others, lengths that the
+ * scenario leaves open take several attempts (RunLength). `watch` sees each of them, and the log has the
+ * last. During a control run (OverloadControl), it sees the finished attempt. Requests that would wait
+ * for ever end the run, with a warning.
  *
- * A run with faults is also judged. After the last request it continues until all faults are over
- * and the members have caught up. Then the clients' history must be linearizable, and every
+ * A run with faults is also judged. After the last request it continues until
+ * the members have caught up. Then the clients' history must be linearizable, and every
  * acknowledged write must be in the members' stores. The results do not include this extra time.
  * With a Kubernetes cluster, clients' histories are not recorded: only the stores must agree.
  *

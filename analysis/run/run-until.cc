@@ -55,6 +55,10 @@ RunUntil::RunUntil(World& world)
 void
 RunUntil::Take(std::size_t client, const RequestRecord& record)
 {
+    if (record.isFurther)
+    {
+        return;
+    }
     m_facts.requests = std::max(m_facts.requests, m_world.GetClients()[client]->GetMeasuredSoFar());
     m_failed = m_failed || record.outcome != "ok";
     if (record.warmup || m_failed || m_facts.met)

@@ -18,9 +18,6 @@ namespace
 
 /// A twentieth of the shortest stall, which is Linux's TCP_RTO_MIN.
 constexpr Duration STALLED_POLL = std::chrono::milliseconds(10);
-/// After the load and the faults, a recovery is followed in these steps, and for at most this long.
-constexpr Duration RECOVERY_STEP = std::chrono::milliseconds(100);
-constexpr Duration RECOVERY_LIMIT = std::chrono::seconds(60);
 
 /// The last fault that started at this time, or else the last one that ended then.
 std::optional<std::size_t>
@@ -64,8 +61,26 @@ TimelineObserver::Track::Set(const Reach& reach)
     {
         return false;
     }
+    const bool hasChanged = reach.share != last.share;
     m_values[Now()] = reach;
-    return true;
+    return hasChanged;
+}
+
+double
+TimelineObserver::Track::ShareAt(Duration time) const
+{
+    return std::prev(m_values.upper_bound(time))->second.share;
+}
+
+Duration
+TimelineObserver::Track::ZeroSince() const
+{
+    auto since = Now();
+    for (auto each = m_values.rbegin(); each != m_values.rend() && each->second.share == 0; ++each)
+    {
+        since = each->first;
+    }
+    return since;
 }
 
 void
@@ -94,7 +109,7 @@ TimelineObserver::Track::Finish(Duration end, const FaultLog& faults) const
         if (const bool isLast = next == values.end(); reach.share < 1)
         {
             AppendPeriod(periods,
-                         {.time = {since, isLast ? end : next->first},
+                         {.time = {since, isLast ? std::max(since, end) : next->first},
                           .reason = reach.reason,
                           .share = reach.share,
                           .downAtEnd = isLast});
@@ -171,6 +186,7 @@ TimelineObserver::Follow(const ns3::Ptr<EtcdMember>& member)
 void
 TimelineObserver::OnLoad()
 {
+    m_clients.BeginLoad();
     const auto look = m_life.Guard([this] { LookSoon(); });
     for (const auto& proxy : m_world.GetProxies())
     {
@@ -205,7 +221,10 @@ TimelineObserver::LookSoon()
 void
 TimelineObserver::Note(Track& track, const Reach& reach)
 {
-    m_lastChange = track.Set(reach) ? Now() : m_lastChange;
+    if (track.Set(reach))
+    {
+        m_lastChange = Now();
+    }
 }
 
 void
@@ -268,7 +287,7 @@ TimelineObserver::Silences(const Timeline& commit, const std::vector<Reign>& rei
         const auto deposed = outage.time.start;
         const auto next = std::ranges::partition_point(
             reigns, [deposed](const Reign& reign) { return reign.time.start < deposed; });
-        if (next == reigns.begin() || deposed > m_world.GetEnd()) // Reigns end with the load.
+        if (next == reigns.begin())
         {
             continue;
         }
@@ -289,42 +308,27 @@ TimelineObserver::Silences(const Timeline& commit, const std::vector<Reign>& rei
     return silences;
 }
 
-/// Under a longer load, the clients' keepalive would go on, and find the dead connections.
-void
-TimelineObserver::FollowRecovery()
+double
+TimelineObserver::ShareAt(const std::string& apiServer, Duration time) const
 {
-    for (const auto& client : m_world.GetClients())
-    {
-        std::ranges::for_each(client->GetChannels(), &GrpcChannel::PingWithoutCalls);
-    }
-    for (const auto limit = Now() + RECOVERY_LIMIT; m_mayRecover && Now() < limit;)
-    {
-        m_world.RunOn(RECOVERY_STEP);
-    }
+    const auto track = m_apiServers.find(apiServer);
+    return track == m_apiServers.end() ? 1 : track->second.ShareAt(time);
+}
+
+Duration
+TimelineObserver::OutageSoFar(const std::string& apiServer) const
+{
+    const auto track = m_apiServers.find(apiServer);
+    return track == m_apiServers.end() ? Duration{0} : Now() - track->second.ZeroSince();
 }
 
 std::optional<Timelines>
-TimelineObserver::Finish(const std::vector<Reign>& reigns)
+TimelineObserver::Finish(const std::vector<Reign>& reigns, Duration end)
 {
-    // A run that was abandoned has long been quiet, and has just shut its API servers down.
-    if (Now() == m_world.GetEnd())
-    {
-        Look();
-        const auto& scenario = m_world.GetScenario();
-        const auto faultsOver = m_world.GetLoadBegin().value_or(Now()) + LastFault(scenario);
-        if (scenario.HasFaults() && faultsOver >= Now())
-        {
-            m_world.RunOn(faultsOver - Now() + RECOVERY_STEP);
-        }
-        if (m_mayRecover)
-        {
-            FollowRecovery();
-        }
-    }
     m_life.End();
     const auto& faults = m_world.GetFaultLog();
     Timelines timelines;
-    timelines.end = std::max(m_world.GetEnd(), m_lastChange);
+    timelines.end = std::max(end, m_lastChange);
     for (const auto& fault : faults)
     {
         timelines.end = std::max(timelines.end, fault.end.value_or(fault.start));

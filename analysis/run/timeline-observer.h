@@ -28,17 +28,38 @@ class TimelineObserver
     TimelineObserver(const TimelineObserver&) = delete;
     TimelineObserver& operator=(const TimelineObserver&) = delete;
 
-    /// Call it once, after the load. It simulates until the last fault is over and nothing is recovering.
+    /// When the share of a timeline last changed; 0 if it never did.
+    Duration LastChange() const
+    {
+        return m_lastChange;
+    }
+
+    /// Whether a timeline can still rise without a change of the faults.
+    bool MayRecover() const
+    {
+        return m_mayRecover;
+    }
+
+    /// The share of an API server's connections that led to the leader at a time.
+    double ShareAt(const std::string& apiServer, Duration time) const;
+
+    /// For how long an API server has been down or wholly unable to write; 0 if it is neither now.
+    Duration OutageSoFar(const std::string& apiServer) const;
+
+    /// Call it once, when the run has ended. @param end up to which the timelines are known, at least
     /// @return nothing if the transport does not show its connections
-    std::optional<Timelines> Finish(const std::vector<Reign>& reigns);
+    std::optional<Timelines> Finish(const std::vector<Reign>& reigns, Duration end);
 
   private:
     /// Builds one timeline from its values.
     class Track
     {
       public:
-        /// @return whether the value has changed
+        /// @return whether the share has changed
         bool Set(const Reach& reach);
+        double ShareAt(Duration time) const;
+        /// When the share became 0, or now if it is not.
+        Duration ZeroSince() const;
         /// The leader turned out to have been silent in this time, which an election ended.
         void MarkSilent(Window time);
         Timeline Finish(Duration end, const FaultLog& faults) const;
@@ -66,7 +87,6 @@ class TimelineObserver
     void Look();
     void LookAtKubelets();
     void PollKubelets();
-    void FollowRecovery();
     std::vector<Window> Silences(const Timeline& commit, const std::vector<Reign>& reigns) const;
     void Note(Track& track, const Reach& reach);
 

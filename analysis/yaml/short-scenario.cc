@@ -29,6 +29,10 @@ SettingsOf(const Scenario& scenario)
             settings["workload"].erase(length);
         }
     }
+    if (scenario.kubernetes && scenario.AutomaticLengths().count)
+    {
+        settings["kubernetes"].erase("duration");
+    }
     settings.erase("automatic");
     return settings;
 }
@@ -60,10 +64,11 @@ ShortScenario(const Scenario& scenario)
 {
     auto effective = EffectiveScenario(scenario);
     auto plain = ReadScenarioText(R"({"default_link": {"rtt": "1ms"}})", "scenario");
-    if (!scenario.HasSteadyState())
-    {
-        plain.automatic.reset();
-    }
+    auto open = scenario; // with all lengths left to etcdlab that can be
+    open.automatic = plain.automatic;
+    open.workload.count = plain.workload.count;
+    open.workload.warmup = plain.workload.warmup;
+    plain.automatic = scenario.HasSteadyState() ? plain.automatic : open.AutomaticLengths();
     auto defaults = SettingsOf(plain);
     if (scenario.HasFaults() && !scenario.kubernetes && scenario.workload.rate == 0 &&
         scenario.workload.count == plain.workload.count)

@@ -574,12 +574,16 @@ CheckRequestCount(double requests, const std::string& settings)
 void
 CheckRunSize(const Scenario& scenario)
 {
+    constexpr const char* EVENTS = "the time of the last fault, trace row or flow";
+    const auto untilEvents = ToSeconds(scenario.LastScheduledEvent());
     if (const auto& cluster = scenario.kubernetes)
     {
         const auto renewals =
             static_cast<double>(scenario.Workers()) / ToSeconds(cluster->kubelet.leaseRenewal);
-        CheckRequestCount((CONTROL_PLANE_REQUEST_RATE + renewals) * ToSeconds(cluster->duration),
+        const auto rate = CONTROL_PLANE_REQUEST_RATE + renewals;
+        CheckRequestCount(rate * ToSeconds(cluster->duration),
                           "kubernetes.duration or the number of workers");
+        CheckRequestCount(rate * untilEvents, EVENTS);
         return;
     }
     const auto& load = scenario.workload;
@@ -591,6 +595,7 @@ CheckRunSize(const Scenario& scenario)
     const auto* length = isTimed ? "workload.duration or workload.rate" : "workload.count";
     CheckRequestCount(clients * (warmup + measured),
                       warmup > measured ? "workload.warmup" : length);
+    CheckRequestCount(clients * load.rate * untilEvents, std::string("workload.rate or ") + EVENTS);
 }
 
 std::vector<void (*)(const Scenario&, const Document&)>&

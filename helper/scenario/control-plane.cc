@@ -64,7 +64,7 @@ ControlPlaneNodes(const Scenario& scenario, const std::string& leader)
 bool
 ProbesApi(const Scenario& scenario)
 {
-    return scenario.kubernetes && (scenario.HasFaults() || scenario.NetworkChanges());
+    return scenario.kubernetes && scenario.HasScheduledEvents();
 }
 
 } // namespace etcdlab

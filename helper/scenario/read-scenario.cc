@@ -59,8 +59,10 @@ Read(Document document, const std::string& label, const std::vector<std::string>
     {
         scenario.workload.warmup = WARMUP_UNTIL;
     }
-    const AutomaticConfig automatic{TakeAutomatic(document.value, "count"),
-                                    TakeAutomatic(document.value, "warmup")};
+    const AutomaticConfig automatic{
+        TakeAutomatic(document.value, "count") &&
+            !Gives(document.value.value("kubernetes", nlohmann::json()), "duration"),
+        TakeAutomatic(document.value, "warmup")};
     const LeafReader leaf{document};
     JsonReader reader(leaf, document.value, "", scenario);
     Describe(reader, scenario);

@@ -62,22 +62,56 @@ Scenario::HasFaults() const
 }
 
 bool
+Scenario::HasScheduledEvents() const
+{
+    return HasFaults() || NetworkChanges();
+}
+
+Duration
+Scenario::LastScheduledEvent() const
+{
+    constexpr Duration none{0};
+    auto last = randomFaults ? randomFaults->until + randomFaults->forMax : none;
+    for (const auto& fault : faults)
+    {
+        last = std::max(last, fault.at + fault.Lasts().value_or(none));
+    }
+    for (const auto& [flowName, flow] : background)
+    {
+        last = std::max(last, flow.at.value_or(none) + flow.lasts.value_or(none));
+    }
+    auto written = links;
+    written[{}] = defaultLink.value_or(LinkConfig());
+    for (const auto& [ends, link] : written)
+    {
+        last = std::max(last, link.trace.empty() ? none : link.trace.back().at);
+    }
+    return last;
+}
+
+bool
 Scenario::HasSteadyState() const
 {
-    return !kubernetes && !HasFaults() && workload.type.name != "replay" && !NetworkChanges();
+    return !kubernetes && workload.type.name != "replay" && !HasScheduledEvents();
 }
 
 AutomaticConfig
 Scenario::AutomaticLengths() const
 {
-    if (!automatic || !HasSteadyState())
+    if (!automatic || workload.type.name == "replay")
     {
         return {};
     }
+    if (kubernetes)
+    {
+        return {.count = automatic->count && HasScheduledEvents() &&
+                         kubernetes->duration == kube::KubernetesConfig().duration};
+    }
     const WorkloadConfig fresh;
-    return {automatic->count && workload.count == fresh.count && workload.duration == Duration{0} &&
-                !until,
-            automatic->warmup && workload.warmup == (until ? WARMUP_UNTIL : fresh.warmup)};
+    return {.count = automatic->count && workload.count == fresh.count &&
+                     workload.duration == Duration{0} && !until,
+            .warmup = automatic->warmup && HasSteadyState() &&
+                      workload.warmup == (until ? WARMUP_UNTIL : fresh.warmup)};
 }
 
 bool

@@ -88,6 +88,11 @@ struct Scenario
     bool LeavesLatencyToChance() const;
     /// Whether it has scheduled or random faults.
     bool HasFaults() const;
+    /// Whether it has faults, or a network that changes.
+    bool HasScheduledEvents() const;
+    /// When the last of them has happened, counted from the start of the measured load. A fault that
+    /// counts from the warm-up may be over earlier.
+    Duration LastScheduledEvent() const;
     /// Whether its load goes on as it begins: it has no faults, Kubernetes cluster or logged
     /// requests, and its network does not change.
     bool HasSteadyState() const;

@@ -25,6 +25,14 @@ struct ClientConfig
     Duration timeout{0};        //!< of a call, its retries included; 0: none
     bool operator==(const ClientConfig&) const = default;
 
+    /// After how long a connection that leads nowhere is closed. Without a keepalive, only TCP does
+    /// that (Linux: tcp_retries2 = 15).
+    Duration DeadConnectionTimeout() const
+    {
+        return keepaliveTime == Duration(0) ? std::chrono::seconds(925)
+                                            : KeepaliveTime() + keepaliveTimeout;
+    }
+
     /// What gRPC makes of keepaliveTime (grpc-go dialoptions.go: KeepaliveMinPingTime).
     Duration KeepaliveTime() const
     {
@@ -51,13 +59,13 @@ Describe(Visitor& v, ClientConfig& c)
              "every member, local is the member on the client's node, and proxy is the proxy. auto "
              "uses the proxy if there is one, local in a stacked topology, and all otherwise",
          .choices = {"auto", "all", "local", "proxy"}});
-    v.Field(
-        "keepalive_time",
-        c.keepaliveTime,
-        {.help = "Time without incoming data after which gRPC pings a connection that has requests "
+    v.Field("keepalive_time",
+            c.keepaliveTime,
+            {.help =
+                 "Time without incoming data after which gRPC pings a connection that has requests "
                  "in flight. gRPC raises values below 10s to 10s. 0s disables keepalive",
-         .source = "kube-apiserver 1.20 storage/storagebackend/factory/etcd3.go",
-         .max = 86400e9});
+             .source = "kube-apiserver 1.20 storage/storagebackend/factory/etcd3.go",
+             .max = 86400e9});
     v.Field("keepalive_timeout",
             c.keepaliveTimeout,
             {.help = "Time after which gRPC closes a connection whose keepalive ping gets no "

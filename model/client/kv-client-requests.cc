@@ -78,7 +78,7 @@ KvClient::Begin(std::function<void()> done)
         return;
     }
     m_begin = Now();
-    if (m_workloadConfig.duration > Duration{0})
+    if (m_workloadConfig.duration > Duration{0} || m_leastCount)
     {
         m_workloadConfig.count = static_cast<std::uint64_t>(WorkloadConfig::MOST_REQUESTS);
     }
@@ -117,9 +117,16 @@ KvClient::Begin(std::function<void()> done)
 void
 KvClient::IssueAtRate()
 {
-    const auto number = m_issued++;
-    Issue(number, number);
     if (m_issued < GetTotal())
+    {
+        const auto number = m_issued++;
+        Issue(number, number);
+    }
+    else
+    {
+        IssueFurther(m_issued + m_further++);
+    }
+    if (m_issued < GetTotal() || m_hasFurtherLoad)
     {
         const auto when = m_begin + m_arrivals->Next();
         m_next = ns3::Simulator::Schedule(ToTime(when - Now()), &KvClient::IssueAtRate, this);
@@ -129,40 +136,54 @@ KvClient::IssueAtRate()
 void
 KvClient::Issue(std::uint64_t number, std::uint64_t chain)
 {
-    if (number == m_workloadConfig.warmup && m_workloadConfig.duration > Duration{0})
+    if (number == m_workloadConfig.warmup)
     {
-        m_last = ns3::Simulator::Schedule(ToTime(m_workloadConfig.duration),
-                                          [this] { EndAfter(GetMeasuredSoFar()); });
+        m_measuredSince = Now();
+        if (m_workloadConfig.duration > Duration{0})
+        {
+            MeasureFor(m_workloadConfig.duration);
+        }
     }
-    Send(m_workload->Next(), number < m_workloadConfig.warmup, chain);
+    const bool warmup = number < m_workloadConfig.warmup;
+    Send(m_workload->Next(), warmup ? Stage::WARM_UP : Stage::MEASURED, chain);
+}
+
+void
+KvClient::IssueFurther(std::uint64_t chain)
+{
+    if (m_hasFurtherLoad)
+    {
+        Send(m_workload->Next(), Stage::FURTHER, chain);
+    }
 }
 
 /// @param chain of a script, or of a closed loop. It keeps to one connection
 void
-KvClient::Send(Operation operation, bool warmup, std::uint64_t chain)
+KvClient::Send(Operation operation, Stage stage, std::uint64_t chain)
 {
     if (m_overdue)
     {
         return;
     }
-    if (!warmup && m_load)
+    if (stage == Stage::MEASURED && m_load)
     {
         std::exchange(m_load, nullptr)();
     }
-    if (!IsRunning())
+    auto& sender = m_router ? m_router() : *this;
+    if (sender.m_leases)
     {
-        ns3::Simulator::ScheduleNow(&KvClient::GoOn, this, chain);
-        return;
-    }
-    if (m_leases)
-    {
-        m_leases->Attach(operation.request);
+        sender.m_leases->Attach(operation.request);
     }
     RequestRecord record;
     record.start = Now();
     record.operation = operation.name;
-    record.client = m_setup.name;
-    record.warmup = warmup;
+    record.client = sender.m_setup.name;
+    record.warmup = stage == Stage::WARM_UP;
+    record.isFurther = stage == Stage::FURTHER;
+    if (&sender != this)
+    {
+        record.movedFrom = static_cast<std::int16_t>(m_setup.number);
+    }
     auto call = MakeCall(std::move(operation.request));
     record.requestBytes = call.bytes;
     record.method = call.method;
@@ -171,17 +192,27 @@ KvClient::Send(Operation operation, bool warmup, std::uint64_t chain)
     {
         m_begun(record);
     }
-    const auto body = call.body;
-    const bool repeatable = // clientv3/retry.go
-        std::holds_alternative<RangeRequest>(static_cast<const KvCall&>(*body).request);
-    m_connections[chain % m_connections.size()].interceptor->Call(
-        std::move(call), repeatable, [this, record, body, chain](const RpcResult& result) {
-            Ended(record, static_cast<const KvCall&>(*body), result, chain);
+    auto ended = [this, &sender, record, body = call.body, chain](const RpcResult& result) {
+        Ended(record, sender, static_cast<const KvCall&>(*body), result, chain);
+    };
+    if (!sender.IsRunning())
+    {
+        ns3::Simulator::ScheduleNow([ended] {
+            RpcResult refused;
+            refused.response.error = API_SERVER_DOWN;
+            ended(refused);
         });
+        return;
+    }
+    const bool repeatable = // clientv3/retry.go
+        std::holds_alternative<RangeRequest>(static_cast<const KvCall&>(*call.body).request);
+    sender.m_connections[chain % sender.m_connections.size()].interceptor->Call(
+        std::move(call), repeatable, std::move(ended));
 }
 
 void
 KvClient::Ended(RequestRecord record,
+                const KvClient& sender,
                 const KvCall& call,
                 const RpcResult& result,
                 std::uint64_t chain)
@@ -206,7 +237,8 @@ KvClient::Ended(RequestRecord record,
                               << Milliseconds(record.end - record.start) << " ms, "
                               << record.outcome << (record.member.empty() ? "" : " via ")
                               << record.member);
-    const bool counts = !m_overdue || record.start < *m_overdue;
+    const bool isFurther = record.isFurther;
+    const bool counts = !isFurther && (!m_overdue || record.start < *m_overdue);
     if (counts)
     {
         m_requestTrace(record);
@@ -215,26 +247,25 @@ KvClient::Ended(RequestRecord record,
     {
         m_ended(record, call.request, reply);
     }
-    if (!m_power)
+    if (!sender.m_power && record.start < sender.m_powerSince)
     {
-        record.end = m_powerSince;
+        record.end = sender.m_powerSince;
         record.outcome = "the API server lost power";
     }
-    // The requests that are lost with the power show an outage only if they were overdue.
-    if (counts && (m_power || record.end - record.start >= OVERDUE_AT_LEAST))
+    if (counts)
     {
         m_records.push_back(std::move(record));
     }
     if (!m_overdue)
     {
-        GoOn(chain);
+        GoOn(chain, isFurther);
     }
 }
 
 void
-KvClient::GoOn(std::uint64_t chain)
+KvClient::GoOn(std::uint64_t chain, bool wasFurther)
 {
-    ++m_completed;
+    ++(wasFurther ? m_furtherEnded : m_completed);
     if (m_workload->GetScript())
     {
         if (m_completed < GetTotal())
@@ -247,13 +278,20 @@ KvClient::GoOn(std::uint64_t chain)
         }
         return;
     }
-    if (m_workloadConfig.rate == 0 && m_issued < GetTotal())
+    if (m_workloadConfig.rate == 0)
     {
         // A time without power or process must not use up all requests that there are to make.
-        const auto pause = IsRunning() ? m_workloadConfig.thinkTime : DOWN_PAUSE;
-        ns3::Simulator::Schedule(ToTime(pause), &KvClient::Issue, this, m_issued++, chain);
+        const auto pause = ToTime(IsRunning() ? m_workloadConfig.thinkTime : DOWN_PAUSE);
+        if (m_issued < GetTotal())
+        {
+            ns3::Simulator::Schedule(pause, &KvClient::Issue, this, m_issued++, chain);
+        }
+        else if (m_hasFurtherLoad)
+        {
+            ns3::Simulator::Schedule(pause, &KvClient::IssueFurther, this, chain);
+        }
     }
-    else if (m_completed == GetTotal())
+    if (!wasFurther && m_completed == GetTotal())
     {
         Finish();
     }
@@ -268,7 +306,7 @@ KvClient::NextOfScript(std::uint64_t chain)
     if (m_issued < script.preload)
     {
         ++m_issued;
-        Send(m_workload->Next(), true, 0);
+        Send(m_workload->Next(), Stage::WARM_UP, 0);
         return;
     }
     if (m_completed == script.preload)
@@ -300,7 +338,7 @@ KvClient::IssueAsLogged()
         return;
     }
     ++m_issued;
-    Send(m_workload->Next(), false, 0);
+    Send(m_workload->Next(), Stage::MEASURED, 0);
     if (m_issued < GetTotal())
     {
         m_next = ns3::Simulator::ScheduleNow(&KvClient::IssueAsLogged, this);
@@ -311,7 +349,7 @@ void
 KvClient::IssueOfChain(std::uint64_t chain)
 {
     ++m_issued;
-    Send(m_workload->NextOf(chain), false, chain);
+    Send(m_workload->NextOf(chain), Stage::MEASURED, chain);
 }
 
 void
@@ -322,7 +360,7 @@ KvClient::EndAfter(std::uint64_t count)
         return;
     }
     m_workloadConfig.count = count;
-    if (m_issued == GetTotal())
+    if (m_issued == GetTotal() && !m_hasFurtherLoad)
     {
         m_next.Cancel();
     }
@@ -333,8 +371,36 @@ KvClient::EndAfter(std::uint64_t count)
 }
 
 void
+KvClient::SetFurtherLoad(bool on)
+{
+    m_hasFurtherLoad = on;
+}
+
+void
+KvClient::MeasureOpenEnded(std::uint64_t leastCount)
+{
+    m_leastCount = leastCount;
+}
+
+void
+KvClient::MeasureFor(Duration duration)
+{
+    const auto end = std::max(m_measuredSince.value_or(Duration{0}) + duration, Now());
+    m_last = ns3::Simulator::Schedule(ToTime(end - Now()), [this] {
+        EndAfter(std::max(GetMeasuredSoFar(), m_leastCount.value_or(0)));
+    });
+}
+
+void
+KvClient::SetRouter(std::function<KvClient&()> choose)
+{
+    m_router = std::move(choose);
+}
+
+void
 KvClient::Abandon(Duration end)
 {
+    m_hasFurtherLoad = false;
     m_abandoned = end;
     EndAfter(GetMeasuredSoFar());
     EndProcess();
@@ -363,6 +429,11 @@ KvClient::Halt()
 void
 KvClient::Finish()
 {
+    if (m_hasFurtherLoad && m_workload->GetScript())
+    {
+        // Under a longer load, keepalive would go on, and find the dead connections.
+        std::ranges::for_each(GetChannels(), &GrpcChannel::PingWithoutCalls);
+    }
     if (m_done)
     {
         m_done();

@@ -157,7 +157,9 @@ KvClient::SetUpLoads()
 bool
 KvClient::IsConnected() const
 {
-    const auto isReady = [](const Connection& each) { return each.channel->AllReady(); };
+    const auto isReady = [](const Connection& each) {
+        return each.channel->AllReady() && each.channel->HasBalancerActed();
+    };
     return std::all_of(m_connections.begin(), m_connections.end(), isReady) &&
            (!m_watches || m_watches->IsReady()) && (!m_leases || m_leases->IsReady());
 }

@@ -82,12 +82,11 @@ class KvClient : public Application
     /// Called before the first request that counts is made, i.e. after the warm-up's.
     void OnLoad(std::function<void()> handler);
 
-    /// Whether its machine has power. Without power it makes no requests. Those in flight fail if they
-    /// have waited for a second, and are otherwise not recorded. It starts with new connections when
+    /// Whether its machine has power. Without power, its requests fail. It starts with new connections when
     /// the power returns.
     void SetPower(bool on);
 
-    /// The API server's process ends. Requests under way fail, and nobody asks until it starts again.
+    /// The API server's process ends. Its requests fail until it starts again.
     void EndProcess();
     /// Start it again. @param endpoints where it sends its requests from now on
     void StartProcess(std::vector<Endpoint> endpoints);
@@ -117,6 +116,12 @@ class KvClient : public Application
         return m_completed;
     }
 
+    /// The same with the further requests.
+    std::uint64_t GetEnded() const
+    {
+        return m_completed + m_furtherEnded;
+    }
+
     /// How many requests it makes in all, warm-up included.
     std::uint64_t GetTotal() const;
 
@@ -125,6 +130,18 @@ class KvClient : public Application
 
     /// While it runs: end as if `count` had been at most this. @param count at least GetMeasuredSoFar
     void EndAfter(std::uint64_t count);
+
+    /// Whether it goes on with the same load after its last measured request. Once it has stopped, it
+    /// does not start again. A script has no further requests.
+    void SetFurtherLoad(bool on);
+
+    /// Before Begin: measure at least so many requests, and until the call of MeasureFor.
+    void MeasureOpenEnded(std::uint64_t leastCount);
+    /// End the measurement as a `duration` would.
+    void MeasureFor(Duration duration);
+
+    /// `choose` is asked before each request for the client that sends it.
+    void SetRouter(std::function<KvClient&()> choose);
 
     /// Make no more requests, and record those that wait as NEVER_COMPLETED at `end`.
     void Abandon(Duration end);
@@ -149,6 +166,13 @@ class KvClient : public Application
         std::unique_ptr<UnaryInterceptor> interceptor;
     };
 
+    enum class Stage
+    {
+        WARM_UP,
+        MEASURED,
+        FURTHER
+    };
+
     void StartApplication() override;
     void StopApplication() override;
 
@@ -164,13 +188,15 @@ class KvClient : public Application
     // The requests (kv-client-requests.cc)
     void Issue(std::uint64_t number, std::uint64_t chain);
     void IssueAtRate();
-    void Send(Operation operation, bool warmup, std::uint64_t chain);
+    void IssueFurther(std::uint64_t chain);
+    void Send(Operation operation, Stage stage, std::uint64_t chain);
     void Ended(RequestRecord record,
+               const KvClient& sender,
                const KvCall& call,
                const RpcResult& result,
                std::uint64_t chain);
     /// A request is over: make the next one, or report that there are no more.
-    void GoOn(std::uint64_t chain);
+    void GoOn(std::uint64_t chain, bool wasFurther);
     void NextOfScript(std::uint64_t chain);
     void IssueAsLogged();
     void IssueOfChain(std::uint64_t chain);
@@ -187,11 +213,17 @@ class KvClient : public Application
     ns3::Ptr<RandomStream> m_random;
     ns3::Ptr<RandomStream> m_retryRandom;
     std::vector<RequestRecord> m_records;
-    std::uint64_t m_completed = 0; //!< requests that have ended, recorded or not
+    std::uint64_t m_completed = 0; //!< requests that have ended, apart from further ones
     bool m_power = true;
-    bool m_runs = true;         //!< false between EndProcess and StartProcess
-    Duration m_powerSince{0};   //!< when m_power last changed
-    std::uint64_t m_issued = 0; //!< requests made, or to be made after a think time
+    bool m_runs = true;          //!< false between EndProcess and StartProcess
+    Duration m_powerSince{0};    //!< when m_power last changed
+    std::uint64_t m_issued = 0;  //!< requests made, or to be made after a think time
+    std::uint64_t m_further = 0; //!< further requests of an open loop
+    std::uint64_t m_furtherEnded = 0;
+    bool m_hasFurtherLoad = false;
+    std::optional<std::uint64_t> m_leastCount; //!< of an open-ended measurement
+    std::optional<Duration> m_measuredSince;
+    std::function<KvClient&()> m_router;
     Duration m_begin{0};
     std::function<void()> m_load;
     std::function<void()> m_done;

@@ -43,6 +43,7 @@ struct MemberConfig
     std::optional<bool> peerTls = {}; //!< If unset, as the scenario's clients.
     ByteSize databaseSize{0};         //!< Of data that no request touches.
     QuorumRule quorum = {};           //!< Not a setting of a member, but the scenario's.
+    bool isQuotaSuspended = false;    //!< Not a setting: see EtcdMember::SuspendQuota.
 
     /// @throws std::out_of_range if there is no such version
     const EtcdVersion& Version() const

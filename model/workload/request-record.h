@@ -28,7 +28,11 @@ struct RequestRecord
     std::uint32_t responseBytes = 0; //!< likewise; 0 if there was no answer
     std::string outcome = "ok";      //!< "ok", or the error's name
     bool warmup = false;             //!< not in the statistics
-    std::string_view method = {};    //!< gRPC method, "/etcdserverpb.KV/Put"; not in files
+    /// It follows the measured requests while the run settles. Only totals of these are kept.
+    bool isFurther = false;
+    /// The number of the client whose load it is, if `client` took it over; else -1. Not in files.
+    std::int16_t movedFrom = -1;
+    std::string_view method = {}; //!< gRPC method, "/etcdserverpb.KV/Put"; not in files
     /// The call's body, which identifies the request in a log of the run's messages. Without such a
     /// log the body is gone. Not in files.
     const void* call = nullptr;
@@ -36,6 +40,8 @@ struct RequestRecord
 
 /// The outcome of a request that would have waited for ever.
 inline constexpr const char* NEVER_COMPLETED = "never completed";
+/// The outcome of a request that was due at an API server that was not running.
+inline constexpr const char* API_SERVER_DOWN = "the API server is down";
 
 /// The operations of workload "mix", in the order in which results list them.
 inline const std::vector<std::string>&

@@ -34,6 +34,7 @@ struct WorkloadConfig
     Duration duration{0};     //!< Of the measured load, instead of `count`; 0: none.
     bool staggered = false;   //!< Whether API servers with a rate send at different instants.
     bool startsEmpty = false; //!< Whether reads find only keys that the run has written.
+    bool tied = false;        //!< Whether the load stays with an API server that does not work.
 
     static constexpr double MOST_REQUESTS = 1e8;
     /// The default for each API server. It resolves a tenth of a bad second.
@@ -49,7 +50,8 @@ Describe(Visitor& v, WorkloadConfig& c)
     v.Field("count",
             c.count,
             {.help = "Number of measured requests per API server. If it is omitted or `auto`, the "
-                     "run uses as many as stable statistics need, starting from 300",
+                     "run uses as many as stable statistics need, starting from 300, and measures "
+                     "until its faults have settled",
              .min = 1,
              .max = WorkloadConfig::MOST_REQUESTS,
              .allowsAuto = true});
@@ -103,6 +105,13 @@ Describe(Visitor& v, WorkloadConfig& c)
             {.help = "Whether the API servers start their requests at different instants if a rate "
                      "is set. It is true for the default load of a run with faults",
              .unwrittenIfUnset = true});
+    v.Field(
+        "tied",
+        c.tied,
+        {.help = "Whether clients are tied to their API server. Otherwise, the load of an open "
+                 "loop moves to the other API servers when one has been unable to write for 6s",
+         .source = "three failed health checks of 2s, as in kubeadm's docs/ha-considerations.md",
+         .unwrittenIfUnset = true});
     v.Field("connections",
             c.connections,
             {.help = "Number of connections to each endpoint, which concurrent requests share",

@@ -274,14 +274,14 @@ TEST_F(Fault, WithoutTheSiteOfTheMajorityNothingIsWritten)
     EXPECT_TRUE(Failed(25, 30).empty());
 }
 
-TEST_F(Fault, AnApiServerWithoutPowerAsksNothing)
+TEST_F(Fault, TheRequestsOfAnApiServerWithoutPowerFail)
 {
     Run("e2",
         R"([{"type":"site-loss","target":"fra","at":"5s","for":"5s"}])",
         {R"(topology.sites={"fra":["api"],"ams":["e1","e2","e3"]})"});
-    // 300 requests in 30 s; those of 5 s, at 5.0, 5.1 ... 9.9 s, are nobody's.
-    EXPECT_EQ(Records().size(), 250U);
-    EXPECT_TRUE(Failed(0, 30).empty());
+    // 300 requests in 30 s; those of 5 s, at 5.0, 5.1 ... 9.9 s, fail.
+    EXPECT_EQ(Records().size(), 300U);
+    EXPECT_EQ(Failed(0, 30).size(), 50U);
     EXPECT_TRUE(Latencies(5, 9.95).empty());
 }
 

@@ -49,14 +49,13 @@ TEST(RestartApiServer, FollowsAClusterWhoseMembersAreAllReplaced)
         {"at": "18s", "type": "move-leader", "target": "b1"},
         {"at": "20s", "type": "remove-member", "target": "a1", "for": "10s"}])");
     EXPECT_EQ(run.result.facts.outcomes->verdict, "ok");
-    EXPECT_EQ(run.summary.failed, 0U);
+    EXPECT_EQ(run.summary.failures.at(API_SERVER_DOWN), 50U);
     EXPECT_EQ(Between(run, 0s, 12s).size(), 120U);
-    EXPECT_TRUE(Between(run, 12s, 17s).empty()) << "nobody asks while it restarts";
     EXPECT_EQ(Between(run, 17s, 60s).size(), 430U);
     for (const auto& request : Between(run, 0s, 60s))
     {
         const bool before = request.start < run.result.requests.front().start + 12s;
-        EXPECT_EQ(request.member, before ? "a1" : "b1");
+        EXPECT_EQ(request.member, before ? "a1" : request.outcome == API_SERVER_DOWN ? "" : "b1");
     }
     // b1 is alone by then: there and back.
     for (const auto& request : Between(run, 35s, 60s))
@@ -89,9 +88,9 @@ TEST(RestartApiServer, EndsWhatIsUnderWay)
         EXPECT_EQ(request.outcome, "grpc: the client connection is closing");
         EXPECT_NEAR(Milliseconds(request.end - request.start), 5, 0.001);
     }
-    EXPECT_EQ(run.summary.failed, 2U);
-    EXPECT_TRUE(Between(run, 10001ms, 22s).empty());
-    EXPECT_EQ(Between(run, 22s, 60s).size(), 2 * 379U); // the first at 22.1 s
+    EXPECT_EQ(run.summary.failures.at(API_SERVER_DOWN), 2 * 120U);
+    EXPECT_EQ(run.summary.failed, 2 + 2 * 120U);
+    EXPECT_EQ(Between(run, 22s, 60s).size(), 2 * 380U); // That at 22 s still fails.
     EXPECT_EQ(run.result.facts.outcomes->verdict, "ok");
 }
 
@@ -107,7 +106,7 @@ TEST(RestartApiServer, KeepsUpWithWatchesAndLeases)
                           "workload.count=400",
                           R"(faults=[{"at": "5s", "type": "restart-api-server", "for": "3s"}])"}));
     EXPECT_EQ(run.result.facts.outcomes->verdict, "ok");
-    EXPECT_EQ(run.summary.failed, 0U);
+    EXPECT_EQ(run.summary.failed, 60U);
     EXPECT_EQ(run.summary.ok, 340U);
 }
 

@@ -44,23 +44,13 @@ def without_api_server(summary):
 
 
 def ends_of_loads(scenario, result):
-    """When each API server had sent or skipped its last request. A closed loop that stops would have kept its pace."""
-    summary, rows, count = result.summary, measured(result.rows), scenario["workload"]["count"]
-    end_of_all = max([rows[-1].start] + [b for _, b in without_api_server(summary)])
+    """When each API server had sent its last request. One that hangs, or whose load has moved, counts to the end."""
+    rows, count = measured(result.rows), scenario["workload"]["count"]
     ends = {}
-    for name, down in zip(summary["outcomes"]["api_servers"], down_times(summary)):
+    for name in {r.client for r in rows}:
         own = [r for r in rows if r.client == name]
-        if not own:
-            continue
-        first, last, back = own[0].start, own[-1].start, down[-1][1] if down else 0
-        if "rate" not in scenario["workload"] and len(own) < count and (back > last or own[-1].hangs):
-            think_ms = float(scenario["workload"]["think_time"][:-2])
-            served = max((n for n, r in enumerate(own, 1) if r.ok), default=1)
-            pace = (own[served - 1].start - first + own[0].latency + think_ms) / served
-            ends[name] = own[served - 1].start + pace * (count - served)
-        else:
-            ends[name] = last if len(own) == count else min(end_of_all, max(last, back))
-    return {r.client: min([end_of_all, *ends.values()]) for r in result.rows} | ends  # Some never end their warm-up.
+        ends[name] = own[-1].start if len(own) >= count else rows[-1].start
+    return {r.client: min(ends.values()) for r in result.rows} | ends  # Some never end their warm-up.
 
 
 def check_statistics(scenario, result):
@@ -127,7 +117,8 @@ def check_laws(scenario, result):
     led = sum(max(0, min(t["end_ms"], last) - max(t["start_ms"], first)) for t in terms)
     yield from differs("time with a leader + leaderless_ms", led + outcomes["leaderless_ms"], last - first)
     gaps = leaderless(result)
-    yield from differs("failover_ms", outcomes["failover_ms"], max((b - a for a, b in gaps), default=0))
+    if (outcomes["failover_ms"] or 0) < max((b - a for a, b in gaps), default=0) - EPSILON:
+        yield f"failover_ms is {outcomes['failover_ms']}, but there was no leader in {gaps}"
     if terms and terms[-1]["end_ms"] >= last - EPSILON and summary["leader"] != terms[-1]["leader"]:
         yield f"leader is '{summary['leader']}', but {terms[-1]['leader']} led at the end"
     for a, b in gaps:
@@ -136,15 +127,14 @@ def check_laws(scenario, result):
 
 
 def check_outages(scenario, result):
-    """The totals follow from the periods, and the bad requests from the rows."""
-    summary, rows = result.summary, result.rows
+    """The totals follow from the periods until the run had settled."""
+    summary = result.summary
     for key, report in summary["outcomes"]["unavailable"].items():
         yield from differs(f"unavailable.{key}.total_ms", report["total_ms"], total(report["windows"]))
+    end = summary.get("settling", summary["timelines"])["end_ms"]
     for key in ("quorum", "commit"):
-        yield from differs(f"no_{key}_ms", summary["timelines"][f"no_{key}_ms"], total(summary["timelines"][key]))
-    if not without_api_server(summary):
-        bad = sum(r.start > summary["load_start_ms"] - EPSILON and (not r.ok or r.latency > 1000) for r in rows)
-        yield from differs("bad_requests", summary["clients"]["bad_requests"], bad)
+        counted = [p | {"end_ms": min(end, p["end_ms"])} for p in summary["timelines"][key] if p["start_ms"] < end]
+        yield from differs(f"no_{key}_ms", summary["timelines"][f"no_{key}_ms"], total(counted))
 
 
 def total(periods):
@@ -178,7 +168,7 @@ def timeline_phrases(summary):
         r"no quorum for #": [lengths[0]],
         r"could not commit writes for #": [lengths[1]],
         r"(?:the leader|down|running) for (?:up to )?#": [single],
-        r"from # until the end": [[line[-1][0] - summary["load_start_ms"] for line in stretches if line]],
+        r"(?<!bad )from # on": [[line[-1][0] - summary["load_start_ms"] for line in stretches if line]],
     }
 
 
@@ -188,8 +178,7 @@ def check_headline(scenario, result):
     text = re.sub(r"(?<=\d),(?=\d{3})", "", result.headline.split(" Warning:")[0])
     rows, failed = measured(result.rows), measured(result.rows, ok=False)
     writes, reads = ([r.latency for r in measured(rows, ok=True, write=write)] for write in (True, False))
-    clients, phases = summary["clients"], summary.get("latency_by_phase_ms", {})
-    throughput, names = summary["throughput_per_s"], list(summary["latency_ms"].get("put", {}))
+    clients, throughput = summary["clients"], summary["throughput_per_s"]
 
     first_done = min(max(r.start for r in rows if r.client == name) for name in {r.client for r in rows})
     together = [r for r in result.rows if rows[0].start <= r.start <= first_done]
@@ -199,25 +188,22 @@ def check_headline(scenario, result):
 
     phrases = timeline_phrases(summary) | {
         r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],
-        r"# requests? did not succeed within # \((?:at least )?# bad":
+        r"# requests? did not succeed within # \(# bad":
             [[clients["bad_requests"]], [1000], [clients["bad_s"]]],
         r"before any fault, # request": [[clients["bad_while_healthy"]]],
-        r"# while healthy": [[kind["mean"] for kind in phases.get("healthy", {}).values()]],
-        r"# while degraded": [[kind["mean"] for kind in phases.get("degraded", {}).values()]],
-        r"All # \w+ succeeded": [[] if failed else [len(rows)]],
+        r"# % of the load is bad from \d+ s on, because requests fail or take over #":
+            [[100 * clients.get("lasting_share", 0)], [1000]],
         r"All # \w+ failed": [[len(failed)] if len(failed) == len(rows) else []],
         r"# of # \w+ failed": [[len(failed)], [len(rows)]],
         r"each after #": [[median(r.latency for r in failed)] + mean([r.latency for r in failed]) if failed else []],
         r"latency was # for (?:successful )?writes and # for": [mean(writes), mean(reads)],
         r"(?:write latency|successful writes) was #": [mean(writes)],
-        r"Throughput was #": [[throughput]],
         r"completed # of # \w+ per second": [[throughput], [summary.get("offered_per_s", 0)]],
         r"# % busy": [[100 * summary.get("bottleneck", {}).get("utilization", 0)]],
         r"# (?:faults were injected|times)": [range(2 * len(summary.get("faults", [])) + 2)],
         r"group of # nodes": [range(2, len(scenario["links"]) + 2)],
         r"had # leader change": [[sum(e["time_ms"] > result.rows[0].start for e in outcomes["elections"])]],
-    } | {rf"# through {name}\b": [mean([r.latency for r in measured(rows, ok=True, write=True, member=name)])]
-         for name in names}
+    }
     rest = text
     for phrase, meanings in phrases.items():
         pattern = phrase.replace("#", r"\b(\d+(?:\.\d+)?(?: (?:ms|s|min|h)\b)?)")

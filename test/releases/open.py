@@ -106,6 +106,8 @@ class Specimen:
         for probe, then, now, saved in zip(probes, stored, given, self.effective("saved", stored), strict=True):
             with self.subTest(probe["given"]):
                 self.assert_whole(then, saved)
+                if now.get("faults") or now.get("random_faults"):  # Only a stored run has a fixed length.
+                    now.pop("automatic", None)
                 self.assertEqual(dict(values(now)), dict(values(saved)),
                                  "helper/scenario/migrate/older-defaults.cc lacks a default")
 

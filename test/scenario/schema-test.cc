@@ -178,6 +178,7 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
         walk,
         Complete(
             {"workload.staggered=true",
+             "workload.tied=true",
              "workload.starts_empty=true",
              R"(member={"database_size": "1GB", "peer_tls": true, "cpu": {"time_factor": 2, "batched_request": "1us"}})"}),
         "");

@@ -127,11 +127,11 @@ TEST_F(CommandLine, TheRateIsTheTotal)
     EXPECT_EQ(Effective("leader-crash --concurrency 4")["workload"]["rate"], "0/s");
 }
 
-TEST_F(CommandLine, FaultsAreAddedAndReached)
+TEST_F(CommandLine, FaultsAreAddedAsInAFile)
 {
     EXPECT_EQ(Effective("lan --fault crash:leader@10s+20s --fault partition:e1,e2@5s+1s "
                         "--fault link-change:e1-e2@1s+1s,loss=1%,rate=1Mbps"),
-              Effective(R"(lan --set workload.duration=45s --set 'faults=[
+              Effective(R"(lan --set 'faults=[
                   {"type": "crash", "target": "leader", "at": "10s", "for": "20s"},
                   {"type": "partition", "groups": [["e1", "e2"]], "at": "5s", "for": "1s"},
                   {"type": "link-change", "link": "e1-e2", "at": "1s", "for": "1s", "loss": "1%", "rate": "1Mbps"}]')"));
@@ -240,7 +240,7 @@ TEST_F(Starter, TheClustersOutageDoesNotGrowIfTheLoadEndsSoonAfterAFault)
 TEST_F(Starter, TheLossOfTheQuorumIsTheHeadline)
 {
     const auto text = Output("run", "--set leader=lon --fault crash:fra@2s --fault crash:lon@12s");
-    ExpectPart(text, "fra and lon crashed, and the cluster had no quorum from 12 s until the end");
+    ExpectPart(text, "fra and lon crashed, and the cluster had no quorum from 12 s on");
 }
 
 TEST_F(Starter, ANodeLosesPowerLikeASite)

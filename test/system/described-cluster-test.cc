@@ -204,7 +204,6 @@ edge [ source 0 target 2 latency "1 Î¼s" ] edge [ source 2 target 1 latency "1 Î
 
 TEST_F(DescribedCluster, FollowsItsTrace)
 {
-    ExpectToSay("run uptime.yaml", "before the first row");
     ExpectToSay("check trace.yaml", "not used: latitude");
     ExpectToSay("check lan --set links.e1-e2.trace=trace-no-unit.csv", "read as milliseconds");
     ExpectToSay("advise trace-timers.yaml --timers", "no link with a trace", 2);

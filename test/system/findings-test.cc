@@ -126,9 +126,10 @@ TEST(ClientView, OfAPausedLeaderIsTheSameForStackedAndExternalEtcd)
 {
     for (const auto* layout : {"stacked", "external"})
     {
-        const auto run = RunFaults(layout,
-                                   {"workload.rate=33/s", "workload.duration=60s"},
-                                   {FaultOn("pause", "a1", 10, 30)});
+        const auto run =
+            RunFaults(layout,
+                      {"workload.rate=33/s", "workload.duration=60s", "workload.tied=true"},
+                      {FaultOn("pause", "a1", 10, 30)});
         // A third of the requests for 30 s, and the others during an election of 0.9 to 2 s.
         const auto& clients = run.facts.clients.value();
         EXPECT_NEAR(ToSeconds(clients.badTime), 11, 0.4) << layout;

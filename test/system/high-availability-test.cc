@@ -280,7 +280,6 @@ TEST(Workers, OfASiteThatIsCutOffAreReplacedAndReturn)
     }
     const std::map<std::string, std::uint64_t> pods = {{"running", 12}};
     EXPECT_EQ(run.summary.kubernetes.value_or(KubernetesSummary()).pods, pods);
-    EXPECT_FALSE(HasWarning(run, "ended-too-early"));
 }
 
 TEST(Workers, ThatReturnInTimeKeepTheirPods)
@@ -306,16 +305,6 @@ TEST(Workers, AreNotEvictedIfMostOfASmallZoneIsDown)
     const auto history = AvailabilityIn(RunEdge(loss, settings)).history;
     EXPECT_LE(history.evictions.size(), 1U); // One may be tainted before the others are NotReady.
     EXPECT_EQ(history.throttledZones.size(), 1U);
-}
-
-TEST(Workers, ARunThatEndsBeforeTheConsequencesSaysSo)
-{
-    const std::string loss = R"({"at": "10s", "type": "site-loss", "target": "edge"})";
-    for (const std::string duration : {"40s", "75s"})
-    {
-        EXPECT_TRUE(
-            HasWarning(RunEdge(loss, {"kubernetes.duration=" + duration}), "ended-too-early"));
-    }
 }
 
 // Evictions resume when the whole zone is NotReady, which takes the control-plane node's grace period.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Whole runs over shared lines, routers, queue disciplines, traces and other programs' traffic.
+#include "analysis/output/text.h"
 #include "analysis/report/run/line-parts.h"
+#include "analysis/report/run/run-headline.h"
 #include "test/system/runs.h"
 
 #include <gtest/gtest.h>
@@ -107,7 +109,8 @@ TEST(SharedLine, ReportsWhenATransferFilledIt)
     EXPECT_EQ(line.backgroundStart, 1s);
     EXPECT_NEAR(ToSeconds(line.backgroundEnd.value_or(0s)), 3.4, 0.25);
     EXPECT_NEAR(ToSeconds(line.saturated), 2, 0.3);
-    EXPECT_PRED_FORMAT2(testing::IsSubstring, "saturated for", report::LineSentences(run.summary));
+    EXPECT_PRED_FORMAT2(
+        testing::IsSubstring, "saturated for", report::RunHeadline(run.summary, {}).why);
     EXPECT_PRED_FORMAT2(testing::IsSubstring,
                         "MB on fra->ams, from 1 s to 3.",
                         report::BackgroundText(run.summary.facts));
@@ -124,14 +127,15 @@ TEST(SharedLine, IsNamedIfTheQuorumAvoidsIt)
                        "links.ams-par.rtt=40ms"});
     EXPECT_NEAR(run.Mean("put"), 40 + 2, 2);
     EXPECT_EQ(run.result.facts.congestedLine, "");
-    const auto sentences = report::LineSentences(run.summary);
+    const auto sentences = output::Join(report::LineSentences(run.summary), " ");
     EXPECT_PRED_FORMAT2(testing::IsSubstring, "The link from fra to ams was 100 % busy", sentences);
     EXPECT_PRED_FORMAT2(testing::IsSubstring, "Most requests did not wait", sentences);
 
     auto failing = run.summary;
     failing.failed = failing.ok;
-    EXPECT_PRED_FORMAT2(
-        testing::IsNotSubstring, "Most requests did not wait", report::LineSentences(failing))
+    EXPECT_PRED_FORMAT2(testing::IsNotSubstring,
+                        "Most requests did not wait",
+                        output::Join(report::LineSentences(failing), " "))
         << "the mean latency describes only the requests that succeeded";
 }
 
@@ -172,7 +176,7 @@ TEST(LinkTrace, ChangesTheRttAtItsTimes)
         const auto& latency = run.summary.latency.at("put").at("all");
         EXPECT_NEAR(latency.mean - latency.min, 25, 1.5); // half of the writes take 50 ms longer
         EXPECT_NEAR(latency.min, 30 + 4, 2);              // a packet and two fsyncs
-        EXPECT_EQ(report::LineSentences(run.summary),
+        EXPECT_EQ(output::Join(report::LineSentences(run.summary), " "),
                   "The link ams-fra followed a trace, in which RTT reached 80 ms.");
     }
 }

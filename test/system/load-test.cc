@@ -131,11 +131,9 @@ TEST_F(Loads, LetAFollowerCatchUpOnlyOverAFastEnoughLink)
     EXPECT_EQ(fast["finished"], true);
     EXPECT_EQ(fast["snapshots"], 1);
     EXPECT_GT(fast["duration_ms"], 25 / 0.8 * 1000);
-    const auto slow = Run("run catch-up.yaml --rate 320/s --duration 100s").out;
-    EXPECT_NE(slow.find("e3 had not caught up"), std::string::npos) << slow;
     // The writes alone need 1.6 MB/s.
     const auto never =
-        Run("run catch-up.yaml --rate 400/s --duration 20s --set faults=null --set "
+        Run("run catch-up.yaml --details --rate 400/s --duration 20s --set faults=null --set "
             "workload.warmup=0 --fault restart:e3@1s --set member.snapshot_count=100000")
             .out;
     EXPECT_NE(never.find("had come no closer"), std::string::npos) << never;

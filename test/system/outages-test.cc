@@ -32,7 +32,7 @@ TEST(PowerLoss, AnApiServerReconnectsSoonHoweverLongItWasOff)
         << "its member's start, and gRPC's first backoff of 1 s";
 }
 
-TEST(PowerLoss, OfAnApiServerIsReportedEvenIfItSentNoRequest)
+TEST(PowerLoss, OfAnApiServerFailsAllItsRequests)
 {
     const auto run = RunCase("three-cities.json",
                              {"workload.rate=20/s",
@@ -40,7 +40,8 @@ TEST(PowerLoss, OfAnApiServerIsReportedEvenIfItSentNoRequest)
                               "workload.warmup=0",
                               R"(faults=[{"type":"site-loss","target":"nyc","at":"0s"}])"});
     const auto& server = run.facts.outcomes->apiServers.at("nyc");
-    EXPECT_EQ(server.ok + server.failed, 0U);
+    EXPECT_EQ(server.ok, 0U);
+    EXPECT_EQ(server.failed, 20U);
     EXPECT_EQ(server.down.size(), 1U);
 }
 
@@ -68,8 +69,8 @@ TEST(PowerLoss, DoesNotEraseTheOutageBeforeIt)
              "workload.duration=12s",
              R"(faults=[{"type":"pause","target":"fra","at":"1s","for":"5s"}, {"type":"power-off","target":"fra","at":"5.05s")" +
                  returns + "}]"});
-        // Of the requests from 1 s on, those up to 4 s have waited for a second.
-        EXPECT_NEAR(run.failures.at("the API server lost power"), 31, 1) << returns;
+        // The requests from 1 s on are still waiting.
+        EXPECT_NEAR(run.failures.at("the API server lost power"), 41, 1) << returns;
         EXPECT_NEAR(ToSeconds(OutageAt(run, "fra").time.Length()), 4.05, 0.11) << returns;
         EXPECT_FALSE(OutageAt(run, "fra").StaysDown()) << "the time without power is no outage";
     }
@@ -258,7 +259,6 @@ TEST(Outages, OfOneApiServerAreNotTheClustersIfTheOthersHadFinished)
                               R"(faults=[{"at":"4s","type":"partition","groups":[["nyc"]]}])"});
     EXPECT_TRUE(OutageAt(run, "nyc").StaysDown());
     EXPECT_TRUE(run.facts.outcomes->writes.windows.empty());
-    EXPECT_TRUE(Warns(run, "fault-not-reached"));
 }
 
 TEST(Outages, WithoutAKeepaliveEndWhenTcpGivesUp)
@@ -273,16 +273,8 @@ TEST(Outages, WithoutAKeepaliveEndWhenTcpGivesUp)
     EXPECT_GT(run.facts.outcomes->writes.Total(), 60s);
 }
 
-TEST(Outages, DependOnTheLoadsLengthAndConnectionsWithAWarning)
+TEST(Outages, DependOnTheConnectionsWithAWarning)
 {
-    const std::string random =
-        R"(random_faults={"types":["crash"],"every":"5s","until":"20s","keep_quorum":true})";
-    const auto lasting = [&random](const std::string& duration) {
-        return RunCase("three-sites.json",
-                       {"workload.rate=10/s", "workload.duration=" + duration, random});
-    };
-    EXPECT_TRUE(Warns(lasting("3s"), "fault-not-reached"));
-    EXPECT_FALSE(Warns(lasting("25s"), "fault-not-reached"));
     const auto balancing = [](const std::string& connections) {
         return RunCase("three-sites.json",
                        {"workload.duration=2s",
@@ -311,7 +303,7 @@ TEST(Outages, IncludeTheTimeInWhichNoApiServerHadPower)
     const auto restored = lose(R"(,"for":"10s")");
     EXPECT_GT(restored.Longest(), 10s);
     EXPECT_LT(restored.Total(), 20s);
-    EXPECT_NEAR(ToSeconds(lose("").Total()), 23, 0.2);
+    EXPECT_TRUE(lose("").StaysDown());
 }
 
 TEST(Outages, OfALeaderThatIsPausedWithItsQuorumHaveNoLeader)
@@ -327,7 +319,7 @@ TEST(Outages, OfALeaderThatIsPausedWithItsQuorumHaveNoLeader)
                  third + "]"});
         const auto failover = run.facts.outcomes->failover.value();
         EXPECT_NEAR(ToSeconds(failover.start - run.facts.faults.front().record.start), 0, 0.2);
-        EXPECT_EQ(failover.end, run.facts.simulatedTime);
+        EXPECT_EQ(failover.end, HarmEnd(run.facts.settling));
         EXPECT_EQ(OutageAt(run, "api").reason, Outage::NO_LEADER);
     }
 }

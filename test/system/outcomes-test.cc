@@ -262,14 +262,15 @@ TEST(Outcomes, SurviveTheWayThroughAFile)
     EXPECT_EQ(ParseSummary(SummaryText(summary), "x"), summary);
 }
 
-TEST(Swarm, AWorldOfTheSwarmRunFromItsScenarioIsTheSameWorld)
+// `run` goes on until the faults have settled, and the swarm does not.
+TEST(Swarm, AWorldOfTheSwarmIsTheBeginningOfARunOfItsScenario)
 {
     const auto scenario = study::RandomScenario(3);
-    const auto outcomes = RunChecked(scenario).summary.facts.outcomes;
-    const auto result = study::RunRandomWorld(study::RandomScenario(3));
-    ASSERT_TRUE(outcomes.has_value());
-    EXPECT_EQ(outcomes->acknowledged, result.coverage.at("writes acknowledged"));
-    EXPECT_EQ(outcomes->surfaced, result.coverage.at("ambiguous writes that took effect"));
+    const auto run = RunChecked(scenario).result;
+    const auto acknowledged = std::ranges::count_if(run.requests, [](const RequestRecord& request) {
+        return IsWrite(request) && request.outcome == "ok";
+    });
+    EXPECT_EQ(acknowledged, study::RunRandomWorld(scenario).coverage.at("writes acknowledged"));
 }
 
 } // namespace

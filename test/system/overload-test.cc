@@ -325,7 +325,7 @@ TEST(Overload, IsFoundAlthoughTheControlRunIsAtFirstTooShort)
     EXPECT_EQ(run.facts.bottleneck.value().at, "c");
 }
 
-TEST(Overload, AfterARestartMakesTheBadSecondsALowerBound)
+TEST(Overload, AfterARestartIsFollowedUntilItsBacklogHasDrained)
 {
     // b misses 20 s of writes, and the disks are 70 % busy, so the backlog lasts until about 75 s.
     const auto until = [](const std::string& end) {
@@ -335,9 +335,8 @@ TEST(Overload, AfterARestartMakesTheBadSecondsALowerBound)
     };
     const auto early = until("45s");
     const auto whole = until("120s");
-    EXPECT_LT(early.facts.clients.value().badTime, whole.facts.clients.value().badTime);
-    EXPECT_TRUE(Warns(early, "load-ended"));
-    EXPECT_FALSE(Warns(whole, "load-ended"));
+    EXPECT_EQ(early.facts.clients.value().badTime, whole.facts.clients.value().badTime);
+    EXPECT_GT(early.facts.clients.value().periods.back().time.end, early.facts.simulatedTime);
 }
 
 TEST(Overload, IsNotClaimedForABurstOfLossesButTheirLimitIsNamed)

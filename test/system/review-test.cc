@@ -105,8 +105,9 @@ TEST(FailureEffect, IsNoLeaderOnlyIfTheLastOutageIsNotOneOfMany)
     run.summary.facts.outcomes.emplace();
     run.summary.facts.timelines.emplace().commit = {
         {.time = {std::chrono::seconds(90), std::chrono::seconds(100)}, .downAtEnd = true}};
+    run.summary.facts.settling = {{std::chrono::seconds(50), std::chrono::seconds(100)}, true};
     EXPECT_EQ(study::EffectOf(run).outcome, study::FailureEffect::UNSTABLE);
-    run.settled = true;
+    run.summary.facts.settling->keepsChanging = false;
     EXPECT_EQ(study::EffectOf(run).outcome, study::FailureEffect::NO_LEADER);
 }
 
@@ -215,16 +216,6 @@ TEST(FailureRun, LastsUntilTheRecoveryHardlyAffectsLatency)
         "far.yaml");
     const auto run = study::RunUntilSettled(scenario, std::chrono::seconds(2), RunUnwatched);
     EXPECT_NEAR(run.summary.phases.at("degraded").at("writes").latency.mean, 197.5, 197.5 * 0.05);
-    EXPECT_FALSE(run.drifts);
-}
-
-TEST(FailureRun, SaysIfItsLatencyHasNotSettled)
-{
-    // A run with packets is not extended, and the batches of these disks grow for longer than 4 s.
-    const auto scenario =
-        ReadScenarioFile(CASES + "busy-disks.json", {"transport=tcp", "workload.warmup=0"});
-    const auto run = study::RunUntilSettled(scenario, std::chrono::seconds(4), RunUnwatched);
-    EXPECT_TRUE(study::EffectOf(run).drifts);
 }
 
 TEST_F(Reviews, DoNotSayThatAMemberLeadsIfAPolicyMayHaveReplacedIt)
@@ -254,8 +245,6 @@ TEST_F(Reviews, StateWhatTheDegradedLatencyLeavesOut)
     Write("external.yaml", "{topology: {members: 3}, default_link: {rtt: 1ms}}");
     const std::string assumed = Reviewed("external.yaml zones.yaml")["assumed"];
     EXPECT_NE(assumed.find("in A, degraded latency leaves out"), std::string::npos) << assumed;
-    EXPECT_NE(assumed.find("any overload is large enough"), std::string::npos) << assumed;
-    EXPECT_NE(assumed.find("the load of a lost API server"), std::string::npos) << assumed;
     EXPECT_NE(assumed.find("no member lags"), std::string::npos) << assumed;
 }
 
@@ -304,8 +293,6 @@ TEST_F(Reviews, WaitForTheLeasesOfKubernetes)
     // The lease lasts 15 s, and is renewed and polled every 2 s, with jitter.
     const auto review = Reviewed("zones.yaml --set kubernetes={}");
     EXPECT_NEAR(review["disrupted_s"][0]["value"].get<double>(), 19, 4);
-    const std::string assumed = review["assumed"];
-    EXPECT_NE(assumed.find("no overload (not checked"), std::string::npos) << assumed;
 }
 
 TEST_F(Reviews, WaitForTheLongerLeaseOfTheScheduler)

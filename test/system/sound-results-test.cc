@@ -94,12 +94,6 @@ TEST(SteadyState, ThroughputHasNoRampUpOrDrain)
     EXPECT_NEAR(open.throughputPerSecond, 100, 1e-3);
 }
 
-TEST(Warnings, NameAFaultThatWasNotReached)
-{
-    EXPECT_TRUE(Warns(RunCase("leader-crash", {"workload.count=5"}), "fault-not-reached"));
-    EXPECT_FALSE(Warns(RunCase("leader-crash"), "fault-not-reached"));
-}
-
 TEST(Until, IsNotMetInATransient)
 {
     // Two RTTs of 30 ms, and the fsyncs.

@@ -87,36 +87,17 @@ TEST_F(SweepFigures, ReadsThatTheFirstPointDoesNotMakeAreEmptyCellsEverywhere)
     EXPECT_EQ(Contents(m_directory / "report.html").find(":NaN"), std::string::npos);
 }
 
-TEST_F(SweepFigures, AFailoverThatOutlastsItsRunIsALowerBound)
+TEST_F(SweepFigures, AFigureNotesAnOutageThatLasts)
 {
-    // Followers wait for at least the election timeout, and the run ends 3.5 s after the crash.
+    // Two members lose their quorum with one of them.
     const auto swept =
         Run("sweep lan --set transport=message --set client.timeout=500ms --rate 5/s "
-            "--duration 4s --fault crash:leader@1s --set topology.members=5 "
-            "--vary member.election_timeout=500ms,8s -n 2 --details");
-    EXPECT_TRUE(swept.out.find("2 of 4 runs: a sweep's run ended without a leader") !=
-                std::string::npos)
-        << swept.out;
-    EXPECT_NE(Run("plot results/lan.db --cdf failover_ms").err.find("[no-new-leader]"),
-              std::string::npos);
-    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q 'no leader at the end in 2 of 4 runs'"),
-              0);
-    EXPECT_NE(Run("plot results/lan.db --y mean_ms failover_ms").err.find("[failed-requests]"),
-              std::string::npos);
-    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q '^no leader at'"), 0)
-        << "each caveat has its own line, so that none is cut off";
-}
-
-TEST_F(SweepFigures, AFigureNotesThatAnApiServerWasDown)
-{
-    // The shorter load ends before the fault.
-    const auto swept =
-        Run("sweep lan --set transport=message --set topology.api_servers=2 --rate 10/s "
-            "--fault power-off:api2@2s --vary workload.duration=1s,3s -n 1");
+            "--duration 4s --fault crash:leader@1s --vary topology.members=2,3 -n 2");
     ASSERT_EQ(swept.code, 0) << swept.err;
-    EXPECT_NE(Run("plot results/lan.db --y mean_ms").err.find("[api-server-down]"),
+    EXPECT_NE(Run("plot results/lan.db --y outage_ms").err.find("[lasting-outage]"),
               std::string::npos);
-    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q 'stopped sending in 1 of 2 runs'"), 0);
+    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q 'an outage did not end in 2 of 4 runs'"),
+              0);
 }
 
 TEST_F(SweepFigures, AFigureUsesNoForeignScriptAndOverwritesNoForeignData)

@@ -30,7 +30,6 @@ TEST(Throughput, OfNearAndDistantApiServersIsNotLoweredByAHarmlessFault)
         const auto interval = run.facts.intervals.value().throughput;
         EXPECT_GT(interval.low, 0.95 * run.throughputPerSecond) << length;
         EXPECT_LT(interval.high, 1.05 * run.throughputPerSecond) << length;
-        EXPECT_FALSE(Warns(run, "assumed-load-length"));
     }
 }
 
@@ -46,46 +45,16 @@ TEST(Throughput, OfTheOtherApiServersIsNotLoweredByOneThatIsDownInItsWarmUp)
     EXPECT_LT(run.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S * 2 / 3 + 3);
 }
 
-TEST(Throughput, IncludesAnApiServerThatNeverFinishesItsWarmUp)
-{
-    // The measured load begins when lon has warmed up. nyc would need 13 s for that.
-    const auto run = RunCase("three-cities.json",
-                             {"workload.warmup=150",
-                              CLOSED_LOOP,
-                              "workload.duration=5s",
-                              R"(faults=[{"type":"power-off","target":"nyc","at":"4.5s"}])"});
-    EXPECT_NEAR(run.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S * 4.5 / 5, 3);
-}
-
 TEST(Throughput, OfAnApiServerThatStopsIsSpreadOverItsWholeLoad)
 {
     for (const std::string type : {"power-off", "pause"})
     {
         const auto fault = R"(faults=[{"target":"nyc","at":"2s","type":")" + type + R"("}])";
-        // nyc's load is served for 2 of 10 s.
+        // nyc's load is served for 2 s, and by the others after 6 more seconds.
         const auto open =
             RunCase("three-cities.json", {"workload.rate=10/s", "workload.count=100", fault});
-        EXPECT_NEAR(open.throughputPerSecond, 10 + 10 + 10 * 2 / 10.0, 0.5) << type;
-        // Its closed loop would have lasted 40 x 88.5 ms.
-        const auto closed =
-            RunCase("three-cities.json",
-                    {"workload.warmup=0", "workload.count=40", "client.keepalive_time=0s", fault});
-        EXPECT_NEAR(closed.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S * 2 / 3.54, 3)
-            << type;
-        EXPECT_FALSE(Warns(open, "assumed-load-length")) << type;
-        EXPECT_TRUE(Warns(closed, "assumed-load-length")) << type;
+        EXPECT_NEAR(open.throughputPerSecond, 10 + 10 + 10 * 4 / 10.0, 0.5) << type;
     }
-}
-
-TEST(Throughput, OfAStoppedCountDoesNotDependOnTheEndOfTheSimulation)
-{
-    // With 210 ms each, 1000 writes would take 210 s. The first 20 succeed.
-    const auto run = RunCase("optimised",
-                             {"workload.count=1000",
-                              "client.keepalive_time=0s",
-                              R"(faults=[{"type":"partition","groups":[["api"]],"at":"4.21s"}])"});
-    EXPECT_NEAR(run.throughputPerSecond, 20 / 210.0, 0.001);
-    EXPECT_TRUE(Warns(run, "assumed-load-length"));
 }
 
 TEST(Throughput, IncludesAStallOfTheLastApiServerAfterTheOthersHaveFinished)
@@ -98,25 +67,8 @@ TEST(Throughput, IncludesAStallOfTheLastApiServerAfterTheOthersHaveFinished)
     };
     // The 30 requests of nyc's warm-up take 72 ms longer each than lon's, so its load ends at 5.16 s.
     const double unharmed = with(R"("slow-disk","latency":"1us")").throughputPerSecond;
-    for (const auto* type : {R"("pause")", R"("power-off")"})
-    {
-        const auto run = with(type);
-        EXPECT_NEAR(unharmed - run.throughputPerSecond, NYC_PER_S * 1.16 / 5.16, 2 / 5.16) << type;
-    }
-}
-
-TEST(Throughput, OfAnApiServerThatFinishedBeforeItLostPowerHasAWarning)
-{
-    // 100 requests take 1.65 s in lon, and 3.05 s in fra.
-    for (const std::string at : {"1s", "2s"})
-    {
-        const auto run =
-            RunCase("three-cities.json",
-                    {"workload.count=100",
-                     "workload.warmup=0",
-                     R"(faults=[{"type":"power-off","target":"lon","at":")" + at + "\"}]"});
-        EXPECT_EQ(Warns(run, "fault-not-reached"), at == "2s");
-    }
+    EXPECT_NEAR(
+        unharmed - with(R"("pause")").throughputPerSecond, NYC_PER_S * 1.16 / 5.16, 2 / 5.16);
 }
 
 TEST(Throughput, OfAClosedLoopIncludesTheTimeInWhichItHangs)
@@ -140,7 +92,7 @@ TEST(Throughput, IncludesTheRestOfTheDurationIfAllRequestsHangForever)
     EXPECT_NEAR(run.throughputPerSecond, static_cast<double>(run.ok) / 100, 0.02);
 }
 
-TEST(Throughput, IncludesTheEndOfALoadThatStopsWithoutAFailure)
+TEST(Throughput, IncludesTheEndOfALoadThatIsNotServed)
 {
     // The faults come after a quarter of the load, and outlast it.
     const std::string powerOff = R"(faults=[{"type":"power-off","target":"api","at":"2s"}])";
@@ -154,7 +106,6 @@ TEST(Throughput, IncludesTheEndOfALoadThatStopsWithoutAFailure)
         SCOPED_TRACE(testing::PrintToString(settings));
         settings.emplace_back("workload.concurrency=1"); // One request can straddle either end.
         const auto run = RunCase("lan", settings);
-        ASSERT_EQ(run.failed, 0U);
         ASSERT_GT(run.ok, 35U);
         EXPECT_NEAR(run.throughputPerSecond, static_cast<double>(run.ok) / 8, 0.2);
     }

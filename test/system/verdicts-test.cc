@@ -53,7 +53,7 @@ TEST_F(Verdicts, DateEndlessBadSecondsByWhenTheyBecameThatBad)
     EXPECT_TRUE(Says(Output("compare later.yaml --vary seed=1,2"), "the whole time from 5 s on"));
 
     const auto third = Output("compare late.yaml --vary seed=1,2 --fault crash:e2@5s+1s");
-    EXPECT_TRUE(Says(third, "33 % of the time at the end of the run"));
+    EXPECT_TRUE(Says(third, "% of the time from 5 s on"));
 }
 
 TEST_F(Verdicts, SayWhichVariantLeftItsLeaderToChance)
@@ -94,9 +94,7 @@ TEST_F(Verdicts, DoNotTakeAMissingPhaseForAMissingLeader)
 TEST_F(Verdicts, CountALeaderOnAThinLinkAsLasting)
 {
     const auto text = Output("run thin-to-e3-proxy.yaml --fault move-leader:e3@10s");
-    EXPECT_TRUE(Says(text.substr(0, text.find("\n\n")), "bad seconds"));
-    EXPECT_TRUE(Says(text, "still bad at the end"));
-    EXPECT_FALSE(Says(text, "[load-ended]")) << "a longer load would not recover";
+    EXPECT_TRUE(Says(text.substr(0, text.find("\n\n")), "% of the load is bad from"));
 }
 
 TEST_F(Verdicts, DoNotAttributeTheBacklogOfAPauseToAnEarlierFault)
@@ -113,12 +111,12 @@ TEST_F(Verdicts, DoNotAttributeTheBacklogOfAPauseToAnEarlierFault)
     {
         const auto text = Output("run busy.yaml --fault " + earlier +
                                  " --fault pause:e2@15s+5s --fault pause:e3@15s+5s");
-        EXPECT_TRUE(Says(text, "[load-ended]"));
-        EXPECT_FALSE(Says(text, "still bad at the end"));
+        EXPECT_TRUE(Says(text, " bad seconds"));
+        EXPECT_FALSE(Says(text, "of the load is bad"));
     }
 }
 
-TEST_F(Verdicts, LetALowerBoundLoseButNeverWin)
+TEST_F(Verdicts, DoNotTakeAnEarlierFaultForAnAdvantage)
 {
     // From 5 s on, every write takes at least 300 ms. A short pause before that cannot be an advantage.
     Write("sound.yaml",
@@ -135,11 +133,11 @@ TEST_F(Verdicts, LetALowerBoundLoseButNeverWin)
     };
     for (const std::string seeds : {"", " -n 2"})
     {
-        EXPECT_EQ(outcome("slow.yaml paused.yaml" + seeds), "not comparable");
-        EXPECT_EQ(outcome("paused.yaml slow.yaml" + seeds), "not comparable");
+        EXPECT_NE(outcome("slow.yaml paused.yaml" + seeds), "better");
         EXPECT_EQ(outcome("sound.yaml paused.yaml" + seeds), "worse");
     }
-    EXPECT_TRUE(Says(Output("compare sound.yaml paused.yaml --by bad_s"), "at least 25"));
+    EXPECT_TRUE(
+        Says(Output("compare sound.yaml paused.yaml --by bad_s"), "the whole time from 5 s on"));
 }
 
 TEST_F(Verdicts, CountAnApiServerThatShutsDownAsDown)
@@ -169,27 +167,24 @@ TEST_F(Verdicts, DoNotTakeAnotherMixOfRequestsForAGain)
     Write("far.yaml",
           "{topology: {type: stacked}, default_link: {rtt: 80ms}, links: {e1-e2: {rtt: 2ms}}, "
           "leader: e1, transport: message}");
-    EXPECT_EQ(Compared("far.yaml --vary fault=none,power-off:e3@2s")["verdicts"][0]["verdict"],
-              "worse");
     EXPECT_EQ(Compared("far.yaml --vary kubernetes.nodes=2,20")["verdicts"][0]["verdict"],
               "no difference");
 }
 
 TEST_F(Verdicts, DoNotExtrapolateBadRequestsThatHaveStopped)
 {
-    // Kubelets give up a dead connection after 45 s.
     Write("k.yaml",
           "{topology: {type: stacked}, default_link: {rtt: 1ms}, transport: message, kubernetes: "
           "{nodes: 6}}");
-    EXPECT_FALSE(Says(Output("run k.yaml --fault power-off:e1@10s"), "still bad"));
-    EXPECT_TRUE(Says(Output("run k.yaml --fault crash:e1@10s"), "[load-ended]"));
-    // The API server stays cut off, but loses its clients when it fails its liveness probe after 80 s.
-    EXPECT_FALSE(Says(Output("run k.yaml --fault crash:e1@10s --duration 4m"), "still bad"));
+    EXPECT_FALSE(Says(Output("run k.yaml --fault power-off:e1@10s"), "of the load is bad"));
+    // The API server stays cut off, but the load balancer stops using it.
+    EXPECT_FALSE(Says(Output("run k.yaml --fault crash:e1@10s"), "of the load is bad"));
 }
 
 TEST_F(Verdicts, OfOneRunSayIfChanceChoseALeader)
 {
-    const std::string run = "run lan --set transport=message --set leader=e1 --rate 20/s --fault ";
+    const std::string run = "run lan --details --set transport=message --set leader=e1 --rate 20/s "
+                            "--duration 5s --fault ";
     EXPECT_TRUE(Says(Output(run + "crash:e1@1s"), "Elections are random"));
     EXPECT_FALSE(Says(Output(run + "crash:e2@1s"), "Elections are random"));
 }
@@ -270,7 +265,7 @@ TEST_F(Verdicts, WarnOnlyOfTheMetricThatIsShown)
     EXPECT_FALSE(Says(Output("plot results/stacked-failover.db --cdf failover_ms"), "warning"));
     EXPECT_FALSE(Says(Contents(m_directory / "results/stacked-failover.gp"), "\nset label"));
     EXPECT_TRUE(
-        Says(Output("plot results/stacked-failover.db --y longest_outage_ms"), "[no-recovery]"));
+        Says(Output("plot results/stacked-failover.db --y longest_outage_ms"), "[lasting-outage]"));
 }
 
 TEST_F(Verdicts, DoNotRestOnWhichMemberWasElected)
@@ -339,7 +334,7 @@ TEST_F(Verdicts, OnFourFaultsFitIntoAHundredColumns)
     const auto json = Compared(arguments);
     EXPECT_EQ(json["unbeaten"].dump(), "[0]");
     EXPECT_EQ(json["verdicts"][0]["metrics"]["degraded_write_mean_ms"]["outcome"], "worse");
-    EXPECT_EQ(json["runs"][0]["requests"]["ok"], 3 * 10 * 40) << "the load of the partition";
+    EXPECT_EQ(json["runs"][0]["offered_per_s"], 3 * 10) << "the load of those with a fault";
     std::istringstream text(Output("sweep -n 2 " + arguments));
     for (std::string line; std::getline(text, line);)
     {
@@ -353,7 +348,6 @@ TEST_F(Verdicts, DoNotTakeTheEndOfTheLoadForAnOutageThatNeverEnds)
     const auto text =
         Output("compare external.yaml --duration 20s --vary fault=pause:leader@5s,none");
     EXPECT_FALSE(Says(text, "% from"));
-    EXPECT_TRUE(Says(text, "[load-ended]"));
 }
 
 // Keepalive pings 30 s after the last response and gives up 10 s later, whether or not requests time out.
@@ -386,9 +380,8 @@ TEST_F(Verdicts, DoNotCountTheSilenceOfAnApiServerAsSuccess)
 {
     const auto verdict =
         Compared("stacked.yaml --vary fault=crash:a1@5s,power-off:a1@5s")["verdicts"][0];
-    EXPECT_EQ(verdict["metrics"]["bad_s"]["outcome"], "not comparable");
+    EXPECT_EQ(verdict["metrics"]["bad_s"]["outcome"], "same");
     EXPECT_EQ(verdict["metrics"]["api_servers_lost"]["outcome"], "worse");
-    EXPECT_TRUE(Says(Output("run stacked.yaml --fault crash:a1@5s"), "a longer run has more"));
 }
 
 TEST_F(Verdicts, BeginWithAQuorumThatBothSidesLose)
@@ -452,7 +445,7 @@ TEST_F(Verdicts, OfAPlanTakeMetricsByNameAndBarsInItsOrder)
     Output("plot results/plan.db");
     const auto script = Contents(m_directory / "results/plan.gp");
     EXPECT_TRUE(Says(script, "with boxes"));
-    EXPECT_TRUE(Says(script, "Mean read latency (ms)"));
+    EXPECT_TRUE(Says(script, "Mean read latency, healthy (ms)"));
     EXPECT_LT(script.find("proxy"), script.find("direct"));
     Write("plan.yaml", plan + "{r: read_mean}\n");
     EXPECT_TRUE(Says(Run("sweep plan.yaml").err, "read_mean_ms"));

@@ -61,15 +61,30 @@ CompareWithSimulation(Scenario scenario, const RunResult& real, const real::Mach
     return document;
 }
 
+/// Nothing shows when real members have settled, so an open length allows for the usual recovery.
+void
+ExtendPastEvents(Scenario& scenario)
+{
+    constexpr std::chrono::seconds RECOVERY{15}; // an election, and etcd's request timeout of 7 s
+    if (!scenario.HasScheduledEvents() || !scenario.AutomaticLengths().count)
+    {
+        return;
+    }
+    const Duration end =
+        std::chrono::ceil<std::chrono::seconds>(scenario.LastScheduledEvent()) + RECOVERY;
+    auto& length = scenario.kubernetes ? scenario.kubernetes->duration : scenario.workload.duration;
+    length = std::max(length, end);
+    scenario.automatic.reset();
+}
+
 void
 Run(const EmulateOptions& options)
 {
     const auto programs = real::FindPrograms(options.etcd, options.apiServer);
-    auto scenario = real::ReadForPrograms(
-        options.file,
-        study::WithShorthand(study::ReaderOf(options.file), options.settings, options.shorthand),
-        programs,
-        PrintWarning);
+    const auto settings =
+        study::WithShorthand(study::ReaderOf(options.file), options.settings, options.shorthand);
+    auto scenario = real::ReadForPrograms(options.file, settings, programs, PrintWarning);
+    ExtendPastEvents(scenario);
     if (auto& load = scenario.workload; load.rate > 0 && load.duration > Duration{0})
     {
         // The real client counts its requests.

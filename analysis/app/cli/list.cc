@@ -139,7 +139,8 @@ MetricTablePart()
     constexpr std::array SCOPES = {"always",
                                    "with faults",
                                    "without faults",
-                                   "without timelines",
+                                   "after operations",
+                                   "with faults and a fixed duration",
                                    "mixed load",
                                    "at full load"};
     output::Rows rows = {{"name", "label", "better", "primary", "matters above"}};

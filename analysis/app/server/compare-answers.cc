@@ -183,7 +183,7 @@ SideAnswer(const nlohmann::json& question, PageWatch& watch)
         {"summary", EncodeJson(SummaryJson(summary))},
         {"leader", summary.facts.firstLeader.value_or(summary.facts.leader)},
         {"outcome",
-         HadFaults(summary.facts) ? report::BriefRunHeadline(summary, run.requests).sentence : ""},
+         HadFaults(summary.facts) ? report::RunHeadline(summary, run.requests).sentence : ""},
         {"noun", subject.Noun()},
         {"has_timeouts", subject.WholeMean(summary) > subject.Mean(summary)},
         {"timeline", report::TimelineJson(summary)},

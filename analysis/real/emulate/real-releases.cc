@@ -2,6 +2,7 @@
 #include "analysis/real/emulate/real-releases.h"
 
 #include "analysis/real/emulate/api-proxies.h"
+#include "analysis/results/availability.h"
 #include "helper/scenario/control-plane.h"
 #include "model/simulator/clock.h"
 
@@ -70,6 +71,7 @@ RealReleases::EndPart()
     result.end = Now();
     result.probed = ProbesApi(m_scenario);
     result.api = m_log.ApiRequests();
+    result.probes = ProbesAmong(result.api);
     if (m_run)
     {
         result.releases = m_run->Results();

@@ -61,7 +61,7 @@ CheckObjective(const study::Objective& objective, const study::Side& side, const
     const bool applies = study::IsOfHealthyCluster(metric) || HadFaults(side.seeds.front().facts);
     if (applies && metric.source == study::MetricSource::LATENCY && readings.size() < runs.size())
     {
-        return {.isMet = false}; // No such request succeeded.
+        return {.isMet = false}; // The phase has no such request.
     }
     return worst && (applies || !objective.IsMetBy(*worst))
                ? CheckedValue{worst,
@@ -73,16 +73,14 @@ CheckObjective(const study::Objective& objective, const study::Side& side, const
 std::string
 CheckedText(const study::Objective& objective, const CheckedValue& value)
 {
-    return !value.isMet
-               ? "not checked"
-               : fmt::format("{}  {}{}",
-                             *value.isMet ? "pass" : "FAIL",
-                             value.reading
-                                 ? ScoreText(objective.metric, *value.reading)
-                                 : "no such request succeeded on a fully connected API server",
-                             value.mayBeChance                     ? " (may be chance)"
-                             : study::IsSurvival(objective.metric) ? " (quorum only)"
-                                                                   : "");
+    return !value.isMet ? "not checked"
+                        : fmt::format("{}  {}{}",
+                                      *value.isMet ? "pass" : "FAIL",
+                                      value.reading ? ScoreText(objective.metric, *value.reading)
+                                                    : "no such request was measured",
+                                      value.mayBeChance                     ? " (may be chance)"
+                                      : study::IsSurvival(objective.metric) ? " (quorum only)"
+                                                                            : "");
 }
 
 } // namespace
@@ -102,7 +100,8 @@ CheckObjectives(const std::vector<study::Objective>& objectives,
         rows.push_back({objective.metric.label, ObjectiveText(objective)});
     }
     std::vector<std::string> good;
-    std::set<std::size_t> unchecked;
+    bool anyUnchecked = false;
+    bool anyMissed = false;
     for (const auto& side : study::ContendersOf(sides))
     {
         nlohmann::ordered_json json = {{"scenario", side.name}, {"meets", true}};
@@ -112,30 +111,23 @@ CheckObjectives(const std::vector<study::Objective>& objectives,
             const auto value = CheckObjective(objectives[i], sides[check.sides.size()], side.runs);
             rows[i + 1].push_back(CheckedText(objectives[i], value));
             auto& met = json["met"][objectives[i].metric.name];
-            if (value.isMet)
-            {
-                met = *value.isMet;
-                json["meets"] = json["meets"] && *value.isMet;
-            }
-            else
-            {
-                unchecked.insert(i);
-            }
+            met = value.isMet ? nlohmann::ordered_json(*value.isMet) : nullptr;
+            json["meets"] = json["meets"] && value.isMet.value_or(false);
+            anyUnchecked |= !value.isMet;
+            anyMissed |= value.isMet == false;
         }
         good.insert(good.end(), json["meets"] ? 1 : 0, side.name);
         check.sides.push_back(json);
     }
     check.isMet = !good.empty();
-    check.sentence = good.empty() ? "The objectives are not met."
-                     : unchecked.size() == objectives.size()
-                         ? "No objective could be checked."
-                         : fmt::format("The objectives{} are met{}.",
-                                       unchecked.empty() ? "" : " that were checked",
-                                       sides.size() > 1 ? " by " + SpokenList(good) : "");
+    const auto by = sides.size() > 1 ? " by " + SpokenList(good) : "";
+    check.sentence = check.isMet ? "The objectives are met" + by + "."
+                     : anyMissed ? "The objectives are not met."
+                                 : "The objectives are not met, because some could not be checked.";
     check.table = Indented(ColumnsPart(
         rows,
         rows[0].size(),
-        unchecked.empty() ? "" : "  `etcdlab review` checks the objectives in all failures.\n"));
+        !anyUnchecked ? "" : "  `etcdlab review` checks the objectives in all failures.\n"));
     return check;
 }
 

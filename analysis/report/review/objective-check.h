@@ -11,7 +11,7 @@ namespace etcdlab::report
 
 struct ObjectiveCheck
 {
-    bool isMet = true;         //!< Whether some side misses none.
+    bool isMet = true;         //!< Whether some side meets all.
     std::string sentence = {}; //!< Like the rest, it is empty without objectives.
     Part table = {};
     nlohmann::ordered_json sides = {}; //!< For --json.
@@ -21,7 +21,7 @@ struct ObjectiveCheck
 };
 
 /// A bound must hold with every seed, and the quorum rule decides what a scenario survives. What the runs
-/// cannot show, such as the downtime or an outage without a fault, is reported as not checked.
+/// cannot show, such as the downtime or an outage without a fault, is not checked, and so not met.
 ObjectiveCheck CheckObjectives(const std::vector<study::Objective>& objectives,
                                const std::vector<study::Side>& sides);
 

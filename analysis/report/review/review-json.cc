@@ -60,11 +60,6 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout, const study::ReviewedLa
                 ? "the leader-election leases on the node that fails"
                 : ThreeDigits(scenario.workload.rate) + " requests/s from each API server",
             machines,
-            scenario.kubernetes ? "no overload (not checked with Kubernetes)"
-                                : "any overload is large enough to show in a short run",
-            !scenario.kubernetes && scenario.ClientNodes().size() > 1
-                ? "the load of a lost API server does not move to another"
-                : "",
             ignoresQuota ? "the database never reaches its quota" : "",
             "no member lags when a failure begins",
             scenario.kubernetes && !scenario.kubernetes->loadBalancer.IsVirtualIp()
@@ -211,7 +206,7 @@ class ReviewWriter
         return all;
     }
 
-    /// Each kind once. The review chooses the lengths of its runs, so it has its own warning about those.
+    /// Each kind once.
     std::vector<std::string> Warnings() const
     {
         std::vector<std::string> warnings;
@@ -230,12 +225,6 @@ class ReviewWriter
                         warnings.push_back(prefix + message);
                     }
                 }
-            }
-            if (const auto drifting = std::ranges::find_if(
-                    layout.trials, [](const auto& trial) { return trial.effect.drifts; });
-                drifting != layout.trials.end())
-            {
-                warnings.push_back(prefix + DriftClause(layout, *drifting));
             }
             if (!layout.scenario.failureRates.empty() && !m_card.layouts[i].downtime)
             {

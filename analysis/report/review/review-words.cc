@@ -101,9 +101,9 @@ AvailabilitySentences(const study::ReviewTrial& trial)
 std::string
 ScoreText(const study::MetricInfo& metric, const study::Reading& reading)
 {
-    if (!reading.IsFinal())
+    if (!reading.IsBounded())
     {
-        return reading.unbounded == study::Unbounded::DOWN_AT_END
+        return reading.unbounded == study::Unbounded::LASTING
                    ? "until repair"
                    : MetricCell(metric, {{0, {{{metric.path, reading}}}}});
     }
@@ -123,8 +123,8 @@ ScoreText(const study::MetricInfo& metric, const study::ScoreValue& value)
         return "-";
     }
     const auto [least, most] = std::minmax(value.best, value.worst->value);
-    return least == most || !value.worst->IsFinal() ? ScoreText(metric, *value.worst)
-                                                    : AmountSpan(metric, least, most);
+    return least == most || !value.worst->IsBounded() ? ScoreText(metric, *value.worst)
+                                                      : AmountSpan(metric, least, most);
 }
 
 std::string
@@ -152,16 +152,6 @@ FailuresClause(const study::ReviewedLayout& layout, const study::FailureSet& fai
 {
     return output::Join(
         failures, " and ", [&layout](auto i) { return layout.failures.All()[i].clause; });
-}
-
-std::string
-DriftClause(const study::ReviewedLayout& layout, const study::ReviewTrial& trial)
-{
-    return fmt::format("the mean latency {}{} is rough, because it had not settled after {} s",
-                       trial.failures.empty() ? "without a failure"
-                                              : "if " + FailuresClause(layout, trial.failures),
-                       LeaderClause(layout, trial.leader),
-                       trial.effect.seconds);
 }
 
 CellWords
@@ -195,7 +185,7 @@ EffectSentences(const study::ReviewTrial& trial)
         {
             text += " " +
                     MetricSentence(metric,
-                                   found->second.unbounded == study::Unbounded::DOWN_AT_END
+                                   found->second.unbounded == study::Unbounded::LASTING
                                        ? "as long as the failure lasts"
                                        : ScoreText(metric, found->second)) +
                     ".";

@@ -22,9 +22,6 @@ std::string FailuresClause(const study::ReviewedLayout& layout, const study::Fai
 /// " while ams1 leads". A leader policy may replace a run's first leader before the failure.
 std::string LeaderClause(const study::ReviewedLayout& layout, const std::string& first);
 
-/// The warning for a trial with FailureEffect::drifts.
-std::string DriftClause(const study::ReviewedLayout& layout, const study::ReviewTrial& trial);
-
 struct CellWords
 {
     std::string outcome; //!< Its symbol and colour: "lost", "cut", "outage", "none" or "empty".

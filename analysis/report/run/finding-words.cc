@@ -4,7 +4,6 @@
 #include "analysis/output/text.h"
 #include "analysis/report/run/kubernetes-words.h"
 #include "analysis/report/run/run-clock.h"
-#include "analysis/results/end-of-load.h"
 #include "analysis/results/headline.h"
 #include "analysis/results/phases.h"
 #include "analysis/results/warnings.h"
@@ -24,16 +23,14 @@ GroupedCount(std::uint64_t count, const std::string& noun)
     return output::Grouped(SpokenCount(count, noun));
 }
 
-/// "for 1.6 s", "twice, for 6.4 s in total (longest 5 s)" or "from 10 s until the end of the run"
+/// "for 1.6 s", "twice, for 6.4 s in total (longest 5 s)" or "from 10 s on"
 std::string
 DurationPhrase(const RunFinding& finding, Duration zero)
 {
     auto ended = finding.times;
     ended.resize(ended.size() - (finding.downAtEnd ? 1 : 0));
-    const auto total = (finding.isLowerBound          ? "at least "
-                        : finding.subjects.size() > 1 ? "up to "
-                                                      : "") +
-                       SpokenTime(TotalLength(ended));
+    const auto total =
+        (finding.subjects.size() > 1 ? "up to " : "") + SpokenTime(TotalLength(ended));
     const auto times = ended.size() == 2 ? "twice" : SpokenCount(ended.size(), "time");
     const auto before = ended.empty()       ? ""
                         : ended.size() == 1 ? "for " + total
@@ -41,8 +38,8 @@ DurationPhrase(const RunFinding& finding, Duration zero)
                                                           times,
                                                           total,
                                                           SpokenTime(LongestLength(ended)));
-    const auto last = fmt::format("from {} until the end of the run",
-                                  output::SecondsText(finding.times.back().start - zero, 1));
+    const auto last =
+        fmt::format("from {} on", output::SecondsText(finding.times.back().start - zero, 1));
     return output::Join(std::vector{before, finding.downAtEnd ? last : ""}, ", and again ");
 }
 
@@ -147,22 +144,6 @@ OverloadClause(const Summary& run, const std::string& noun)
         BottleneckTextOf(facts));
 }
 
-/// It compares the phases only if the same API servers sent the requests of both.
-std::string
-DegradedLatencyClause(const RunFinding& finding, const Summary& run)
-{
-    const bool hasWrites = PhaseLatency(run, DEGRADED_PHASE, PHASE_WRITES) != nullptr;
-    const auto* kind = hasWrites ? PHASE_WRITES : PHASE_READS;
-    const auto* healthy = PhaseLatency(run, HEALTHY_PHASE, kind);
-    const bool isComplete = finding.subjects.empty();
-    return fmt::format(
-        "mean {} latency was {}{} while degraded{}",
-        hasWrites ? "write" : "read",
-        healthy != nullptr && isComplete ? SpokenMs(healthy->mean) + " while healthy and " : "",
-        SpokenMs(PhaseLatency(run, DEGRADED_PHASE, kind)->mean),
-        isComplete ? "" : ", not counting " + SubjectsPhrase(finding) + " while down or cut off");
-}
-
 } // namespace
 
 std::string
@@ -201,13 +182,6 @@ FindingClause(const RunFinding& finding,
         return fmt::format("{} {} cut off from the leader {}", subjects, were, when);
     case FindingKind::PARTLY_CUT_OFF:
         return fmt::format("{} {} partly cut off from the leader {}", subjects, were, when);
-    case FindingKind::GAP:
-        return (facts.outcomes->writes.windows.empty() ? noun : "write") + "s were unavailable " +
-               when;
-    case FindingKind::API_SERVER_GAP:
-        return fmt::format("{} completed no {} {}", subjects, noun, when);
-    case FindingKind::NO_LEADER:
-        return "the cluster had no leader " + when;
     case FindingKind::DISRUPTION:
         return DisruptionClause(run);
     case FindingKind::API_OUTAGE:
@@ -224,6 +198,12 @@ FindingClause(const RunFinding& finding,
     case FindingKind::EVICTIONS:
         return EvictionsClause(run);
     case FindingKind::BAD_SECONDS:
+        if (HarmToClients(facts).lastingShare >
+            0) // The number of requests would depend on the run's length.
+        {
+            return BadSecondsText(facts) + ", because requests fail or take over " +
+                   SpokenTime(facts.clients->deadline);
+        }
         return fmt::format("{} did not succeed within {} ({})",
                            GroupedCount(facts.clients->bad, "request"),
                            SpokenTime(facts.clients->deadline),
@@ -242,11 +222,10 @@ FindingClause(const RunFinding& finding,
         return "the cluster had " + SpokenCount(facts.outcomes->leaderChanges, "leader change");
     case FindingKind::NO_OUTAGE:
         // Timelines do not show a cluster that is too slow to be of use.
-        return facts.timelines && facts.clients->bad > facts.clients->badWhileHealthy
+        return facts.clients && !facts.timelines->isInferred &&
+                       facts.clients->bad > facts.clients->badWhileHealthy
                    ? "the leader kept its quorum"
                    : "there was no outage";
-    case FindingKind::DEGRADED_LATENCY:
-        return DegradedLatencyClause(finding, run);
     case FindingKind::NO_TOLERANCE:
         return "the cluster tolerates no further failure";
     }
@@ -266,9 +245,15 @@ FindingSentence(const RunFinding& finding,
 std::string
 BadSecondsText(const RunFacts& facts)
 {
+    const auto harm = HarmToClients(facts);
+    if (harm.lastingShare > 0)
+    {
+        return fmt::format("{} % of the load is bad from {} on",
+                           TrimmedNumber(100 * harm.lastingShare, harm.lastingShare < 0.1 ? 1 : 0),
+                           output::SecondsText(harm.since - ClockZero(facts, {}), 0));
+    }
     const auto seconds = output::Grouped(ThreeDigits(ToSeconds(facts.clients.value().badTime)));
-    return (LoadEndedTooEarly(facts) ? "at least " : "") + seconds +
-           (seconds == "1" ? " bad second" : " bad seconds");
+    return seconds + (seconds == "1" ? " bad second" : " bad seconds");
 }
 
 } // namespace etcdlab::report

@@ -20,7 +20,7 @@ std::string FindingSentence(const RunFinding& finding,
                             const Summary& run,
                             const std::vector<RequestRecord>& requests);
 
-/// "3.2 bad seconds" or "at least 3.2 bad seconds"
+/// "3.2 bad seconds" or "33 % of the load is bad from 10 s on"
 std::string BadSecondsText(const RunFacts& facts);
 
 } // namespace etcdlab::report

@@ -2,15 +2,13 @@
 #include "analysis/report/run/findings.h"
 
 #include "analysis/report/run/fault-words.h"
-#include "analysis/results/outages.h"
+#include "analysis/results/fault-warnings.h"
 #include "analysis/results/phases.h"
-#include "analysis/study/metrics/readings.h"
 #include "model/base/contains.h"
 #include "model/fault/fault-traits.h"
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 #include <tuple>
 
 namespace etcdlab::report
@@ -18,27 +16,6 @@ namespace etcdlab::report
 
 namespace
 {
-
-bool
-IsOrderedByDuration(FindingKind kind)
-{
-    return kind >= FindingKind::NO_COMMIT && kind <= FindingKind::LOST_LEASE;
-}
-
-/// What is down at the end is worse than any outage that ends.
-auto
-Severity(const RunFinding& finding)
-{
-    return std::pair(finding.downAtEnd, finding.weight * ToSeconds(TotalLength(finding.times)));
-}
-
-bool
-MattersMore(const RunFinding& one, const RunFinding& other)
-{
-    return IsOrderedByDuration(one.kind) && IsOrderedByDuration(other.kind)
-               ? Severity(one) > Severity(other)
-               : one.kind < other.kind;
-}
 
 bool
 IsNotRunning(const Period& period)
@@ -92,28 +69,50 @@ class FindingList
 
     std::vector<RunFinding> Make() &&
     {
-        if (const auto& timelines = m_run.facts.timelines)
-        {
-            AddCluster(*timelines);
-            AddClients(timelines->apiServers, false);
-            AddClients(timelines->kubelets, true);
-        }
-        else
-        {
-            AddGaps();
-        }
+        const auto timelines = m_run.facts.timelines.value_or(Timelines());
+        AddCluster(timelines);
+        AddClients(timelines.apiServers, false);
+        AddClients(timelines.kubelets, true);
         if (m_run.kubernetes)
         {
             AddKubernetes(*m_run.kubernetes);
         }
         AddRefusals();
         AddTotals();
-        AddDegradedLatency();
-        std::ranges::stable_sort(m_findings, MattersMore);
+        std::ranges::stable_sort(m_findings, [this](const auto& one, const auto& other) {
+            return IsOrderedByDuration(one.kind) && IsOrderedByDuration(other.kind)
+                       ? Severity(one) > Severity(other)
+                       : one.kind < other.kind;
+        });
+        // Requests that stay bad matter more than outages that end.
+        const auto ending = std::ranges::find_if(m_findings, [](const RunFinding& each) {
+            return IsOrderedByDuration(each.kind) && !each.downAtEnd;
+        });
+        const auto bad = std::ranges::find(
+            ending, m_findings.end(), FindingKind::BAD_SECONDS, &RunFinding::kind);
+        if (bad != m_findings.end() && HarmToClients(m_run.facts).lastingShare > 0)
+        {
+            std::rotate(ending, bad, bad + 1);
+        }
         return std::move(m_findings);
     }
 
   private:
+    /// What is down at the end is worse than any outage that ends. If the load can move to other
+    /// API servers, the outage of some is only as bad as it was for the clients.
+    std::pair<bool, double> Severity(const RunFinding& finding) const
+    {
+        const double seconds = finding.weight * ToSeconds(TotalLength(finding.times));
+        const auto& clients = m_run.facts.clients;
+        if (!m_run.facts.settling ||
+            (finding.kind != FindingKind::CUT_OFF && finding.kind != FindingKind::PARTLY_CUT_OFF))
+        {
+            return {finding.downAtEnd, seconds};
+        }
+        return {finding.downAtEnd && clients.value().lastingShare > 0,
+                std::min(seconds, ToSeconds(clients.value().badTime))};
+    }
+
     void AddIf(bool happened, FindingKind kind)
     {
         if (happened)
@@ -123,8 +122,7 @@ class FindingList
     }
 
     /// Subjects with the same kind of trouble share a finding. One that lasts names its start, to 0.1 s.
-    /// @param lead how long before its cause a time may have begun
-    void AddTimed(RunFinding finding, Duration lead = {})
+    void AddTimed(RunFinding finding)
     {
         if (finding.times.empty())
         {
@@ -146,13 +144,16 @@ class FindingList
             {
                 shared->subjects.push_back(finding.subjects.front());
             }
-            shared->isLowerBound = shared->isLowerBound || finding.isLowerBound;
             if (TotalLength(finding.times) > TotalLength(shared->times))
             {
                 shared->times = finding.times;
                 shared->weight = finding.weight;
             }
         }
+        // An inferred outage begins with a request, which may precede the fault that holds it up.
+        const auto& timelines = m_run.facts.timelines;
+        const auto lead =
+            timelines && timelines->isInferred ? m_outcomes.writes.threshold : Duration{0};
         std::vector<LoggedFault> faults;
         std::ranges::copy_if(m_faults, std::back_inserter(faults), [&](const LoggedFault& fault) {
             return std::ranges::count(shared->faults, fault) > 0 ||
@@ -200,7 +201,7 @@ class FindingList
 
     void AddClients(const std::map<std::string, Timeline>& timelines, bool areKubelets)
     {
-        const auto deadline = m_run.facts.clients.value_or(ClientView()).deadline;
+        const auto deadline = m_outcomes.writes.threshold;
         for (const auto& [name, timeline] : timelines)
         {
             AddPeriods({FindingKind::CUT_OFF, {name}, areKubelets},
@@ -217,43 +218,6 @@ class FindingList
                             .weight = PartialLoss(timeline)},
                            partly);
             }
-        }
-    }
-
-    /// A request may have begun to wait a little before the fault that holds it up.
-    void AddGaps()
-    {
-        const auto& cluster = ClusterOutages(m_outcomes);
-        AddTimed({.kind = FindingKind::GAP,
-                  .times = cluster.windows,
-                  .downAtEnd = cluster.StaysDown(),
-                  .isLowerBound = cluster.lowerBound},
-                 cluster.threshold);
-        if (const auto& failover = m_outcomes.failover)
-        {
-            AddTimed({.kind = FindingKind::NO_LEADER,
-                      .times = {*failover},
-                      .downAtEnd = failover->end >= m_run.facts.simulatedTime},
-                     cluster.threshold);
-        }
-        for (const auto& [name, server] : m_outcomes.apiServers)
-        {
-            const auto own = server.longestOutage.value_or(Outage{});
-            if (!cluster.StaysDown() &&
-                (own.StaysDown() || ExceedsClusterOutage(own.time.Length(), cluster.Longest())))
-            {
-                AddTimed({.kind = FindingKind::API_SERVER_GAP,
-                          .subjects = {name},
-                          .times = {own.time},
-                          .downAtEnd = own.StaysDown(),
-                          .isLowerBound = own.lowerBound},
-                         cluster.threshold);
-            }
-            AddTimed({.kind = FindingKind::API_SERVER_DOWN,
-                      .subjects = {name},
-                      .times = server.down,
-                      .downAtEnd = !server.down.empty() &&
-                                   server.down.back().end >= m_run.facts.simulatedTime});
         }
     }
 
@@ -289,15 +253,7 @@ class FindingList
         }
         for (const auto* component : {kube::KUBE_CONTROLLER_MANAGER, kube::KUBE_SCHEDULER})
         {
-            std::vector<Window> idle;
-            for (const auto& lost : cluster.lostLocks)
-            {
-                if (lost.component == component)
-                {
-                    idle.push_back({lost.start, lost.end});
-                }
-            }
-            add(FindingKind::LOST_LEASE, std::move(idle), {component});
+            add(FindingKind::LOST_LEASE, IdleTimes(cluster, component), {component});
         }
         add(FindingKind::API_OUTAGE, seen.api.value_or(ApiOutages()).degraded, {});
         AddIf(!cluster.releases.empty(), FindingKind::RELEASES);
@@ -327,8 +283,7 @@ class FindingList
         const bool isOverloaded = facts.bottleneck.has_value();
         const bool gotWorse = clients.bad > clients.badWhileHealthy;
         const bool mayHaveOutage =
-            m_outcomes.writes.lowerBound ||
-            std::ranges::any_of(m_findings, [](const RunFinding& each) {
+            IsUnsettled(facts) || std::ranges::any_of(m_findings, [](const RunFinding& each) {
                 return each.kind == FindingKind::NO_QUORUM || IsOrderedByDuration(each.kind);
             });
         AddIf(m_outcomes.lost > 0, FindingKind::LOST_WRITES);
@@ -345,29 +300,6 @@ class FindingList
               FindingKind::NO_OUTAGE);
     }
 
-    /// An API server that is down or cut off has no degraded requests, so the mean describes the others.
-    void AddDegradedLatency()
-    {
-        if (!m_run.phases.contains(DEGRADED_PHASE) || m_run.facts.bottleneck)
-        {
-            return;
-        }
-        std::set<std::string> absent;
-        for (const auto& each : m_findings)
-        {
-            const bool isAway = each.kind == FindingKind::CUT_OFF ||
-                                each.kind == FindingKind::PARTLY_CUT_OFF ||
-                                each.kind == FindingKind::API_SERVER_DOWN;
-            if (isAway && !each.isOfKubelets)
-            {
-                absent.insert(each.subjects.begin(), each.subjects.end());
-            }
-        }
-        m_findings.push_back({.kind = FindingKind::DEGRADED_LATENCY,
-                              .subjects = {absent.begin(), absent.end()},
-                              .faults = m_faults});
-    }
-
     const Summary& m_run;
     Outcomes m_outcomes;
     std::vector<LoggedFault> m_faults;
@@ -376,18 +308,16 @@ class FindingList
 
 } // namespace
 
+bool
+IsOrderedByDuration(FindingKind kind)
+{
+    return kind >= FindingKind::NO_COMMIT && kind <= FindingKind::LOST_LEASE;
+}
+
 std::vector<RunFinding>
 FindingsOf(const Summary& run)
 {
     return FindingList(run).Make();
-}
-
-bool
-StaysBad(const Summary& run)
-{
-    return HadFaults(run.facts) &&
-           study::ReadingsOf(run).byPath[study::MetricNamed("bad_s").path].unbounded !=
-               study::Unbounded::NO;
 }
 
 } // namespace etcdlab::report

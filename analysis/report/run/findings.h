@@ -24,9 +24,6 @@ enum class FindingKind
     NO_API_SERVER,
     CUT_OFF,        //!< No connection of the subjects led to the leader, although it could commit.
     PARTLY_CUT_OFF, //!< Some did not, for longer than the deadline.
-    GAP,            //!< Without timelines: an outage between two successes.
-    API_SERVER_GAP, //!< Likewise, of single API servers.
-    NO_LEADER,      //!< Without timelines: the longest time in which no quorum followed a leader.
     DISRUPTION,     //!< Of Kubernetes' control plane, if a fault cost a lease.
     API_OUTAGE,     //!< As the probe saw it.
     LOST_LEASE,     //!< The subject is a component.
@@ -40,11 +37,12 @@ enum class FindingKind
     API_SERVER_DOWN,
     EXPIRED_LEASES,
     FAILED,
-    ELECTIONS,        //!< Without a fault.
-    NO_OUTAGE,        //!< In spite of faults.
-    DEGRADED_LATENCY, //!< It leaves out the subjects for some of the time.
-    NO_TOLERANCE,     //!< One more failure would cost the quorum.
+    ELECTIONS,    //!< Without a fault.
+    NO_OUTAGE,    //!< In spite of faults.
+    NO_TOLERANCE, //!< One more failure would cost the quorum.
 };
+
+bool IsOrderedByDuration(FindingKind kind);
 
 /// Numbers that the summary has only once, such as that of the failed requests, stay there.
 struct RunFinding
@@ -55,7 +53,6 @@ struct RunFinding
     bool isOfKubelets = false; //!< Whether the subjects are groups of kubelets.
     std::vector<Window> times = {}; //!< In simulated time. Of several subjects, the worst one's.
     bool downAtEnd = false;         //!< Whether the last of the times did not end.
-    bool isLowerBound = false;      //!< Whether the load ended too early to tell.
     double weight =
         1; //!< The share of the connections that it affected, which scales its duration.
     std::string operation = {}; //!< Of REFUSED.
@@ -65,8 +62,5 @@ struct RunFinding
 
 /// The most important first. A healthy run without faults has none.
 std::vector<RunFinding> FindingsOf(const Summary& run);
-
-/// Whether a run with faults would go on having bad requests.
-bool StaysBad(const Summary& run);
 
 } // namespace etcdlab::report

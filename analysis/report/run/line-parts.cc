@@ -88,22 +88,23 @@ CongestionSentence(const LineUse& line)
         line.all.utilization < MOSTLY_BUSY && line.saturated >= std::chrono::seconds(1);
     const auto load = line.OfRequests();
     const auto drops = output::Grouped(std::to_string(load.dropped));
-    return fmt::format("{} was {} % busy over the run{}. The cluster's packets waited in its queue "
-                       "for {} on average and up to {}, behind {}{}.",
-                       Capitalized(LineText(line.Name())),
-                       BusyPercent(line.all.utilization),
-                       partly ? ", and saturated for " + SpokenTime(line.saturated) : "",
-                       SpokenTime(load.meanWait),
-                       SpokenTime(load.longestWait),
-                       TrafficClassText(line.waitedBehind),
-                       load.dropped == 0   ? ""
-                       : load.dropped == 1 ? ", and one was dropped"
-                                           : ", and " + drops + " were dropped");
+    return fmt::format(
+        "{} was {} % busy over the run{}, so the cluster's packets waited in its queue "
+        "for {} on average and up to {}, behind {}{}.",
+        Capitalized(LineText(line.Name())),
+        BusyPercent(line.all.utilization),
+        partly ? ", and saturated for " + SpokenTime(line.saturated) : "",
+        SpokenTime(load.meanWait),
+        SpokenTime(load.longestWait),
+        TrafficClassText(line.waitedBehind),
+        load.dropped == 0   ? ""
+        : load.dropped == 1 ? ", and one was dropped"
+                            : ", and " + drops + " were dropped");
 }
 
 /// About a line whose packets waited longer than requests took.
-std::string
-BypassSentence(const Summary& run)
+std::vector<std::string>
+BypassSentences(const Summary& run)
 {
     const auto mean = study::Subject{study::Subject::REQUESTS}.Mean(run);
     const auto wait = [](const LineUse* line) { return line->OfRequests().meanWait; };
@@ -111,10 +112,11 @@ BypassSentence(const Summary& run)
     const bool mayCarryOnlyKubelets = run.kubernetes && !slowest->traffic.contains("raft");
     return !mean || run.failed >= run.ok || mayCarryOnlyKubelets ||
                    Milliseconds(wait(slowest)) <= *mean
-               ? ""
-               : CongestionSentence(*slowest) +
-                     " Most requests did not wait for these packets, but a quorum without the "
-                     "members behind this queue can be slower.";
+               ? std::vector<std::string>()
+               : std::vector<std::string>{
+                     CongestionSentence(*slowest),
+                     "Most requests did not wait for these packets, but a quorum without the "
+                     "members behind this queue can be slower."};
 }
 
 std::string
@@ -148,20 +150,20 @@ TraceSentence(const RunFacts& facts)
 
 } // namespace
 
-std::string
+std::vector<std::string>
 LineSentences(const Summary& run)
 {
     const auto& facts = run.facts;
     if (facts.lines.empty())
     {
-        return "";
+        return {};
     }
     const auto congested = facts.lines.find(facts.congestedLine);
-    return output::Join(std::vector{TraceSentence(facts),
-                                    congested == facts.lines.end()
-                                        ? BypassSentence(run)
-                                        : CongestionSentence(congested->second)},
-                        " ");
+    auto sentences = congested == facts.lines.end()
+                         ? BypassSentences(run)
+                         : std::vector{CongestionSentence(congested->second)};
+    sentences.insert(sentences.begin(), TraceSentence(facts));
+    return sentences;
 }
 
 std::string

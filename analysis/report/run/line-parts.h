@@ -11,7 +11,7 @@ namespace etcdlab::report
 {
 
 /// For the headline: what link traces did, and how a congested line delayed the cluster.
-std::string LineSentences(const Summary& run);
+std::vector<std::string> LineSentences(const Summary& run);
 
 /// When background traffic crossed its busiest line. Empty if it did so throughout the run.
 std::string BackgroundText(const RunFacts& facts);

@@ -73,28 +73,6 @@ MemberChangeTexts(const Outcomes& outcomes)
     return texts;
 }
 
-/// "writes: 2 s in 2 outages, from 5 to 6.5 s, 8 to 8.5 s"
-std::string
-OutagesText(const std::string& what, const Unavailability& unavailability, Duration zero)
-{
-    const auto& windows = unavailability.windows;
-    if (windows.empty())
-    {
-        return "";
-    }
-    auto text = what + (unavailability.lowerBound ? ": at least " : ": ") +
-                Seconds(unavailability.Total()) +
-                (windows.size() > 1 ? " in " + SpokenCount(windows.size(), "outage") : "");
-    for (std::size_t i = 0; i < std::min(MOST_LISTED, windows.size()); ++i)
-    {
-        text += (i == 0 ? ", from " : ", ") + TrimmedNumber(ToSeconds(windows[i].start - zero), 3) +
-                " to " + Seconds(windows[i].end - zero);
-    }
-    return text + (windows.size() > MOST_LISTED ? " and so on"
-                   : unavailability.StaysDown() ? ", when the simulation ended"
-                                                : "");
-}
-
 /// "e1 until 5 s, then e2 (1 change, 1 s without a leader)"
 std::string
 LeadersText(const Summary& run, const Outcomes& outcomes, Duration zero)
@@ -172,16 +150,7 @@ OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
 {
     const auto& outcomes = run.facts.outcomes.value();
     const auto zero = ClockZero(run.facts, requests);
-    // The picture of the timelines shows the outages, if there is one.
-    auto fields = run.facts.timelines
-                      ? std::vector<Field>()
-                      : UnderLabel("Outage",
-                                   {OutagesText("writes", outcomes.writes, zero),
-                                    outcomes.all == outcomes.writes
-                                        ? ""
-                                        : OutagesText("all requests", outcomes.all, zero)});
-    std::ranges::move(UnderLabel("Leader", {LeadersText(run, outcomes, zero), ChanceText(run)}),
-                      std::back_inserter(fields));
+    auto fields = UnderLabel("Leader", {LeadersText(run, outcomes, zero), ChanceText(run)});
     const auto tolerance = ToleranceText(run.facts);
     const bool isBehind = std::ranges::any_of(run.facts.members, [](const MemberResult& member) {
         return member.catchUp && !member.catchUp->finished;

@@ -236,6 +236,8 @@ ReadReportedRun(const fs::path& result)
     {
         AddPlannedFaults(run.summary.facts, *run.scenario, run.requests);
     }
+    AddLoadBegin(run.summary.facts, run.requests);
+    AddInferredTimelines(run.summary.facts);
     return run;
 }
 

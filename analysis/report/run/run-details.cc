@@ -140,8 +140,7 @@ ApiServersDetail(const ReportedRun& run)
         if (const auto& outage = server.longestOutage)
         {
             row.push_back(outage->StaysDown() ? "until the end"
-                                              : (outage->lowerBound ? "at least " : "") +
-                                                    SpokenTime(outage->time.Length()));
+                                              : SpokenTime(outage->time.Length()));
             row.push_back(output::SecondsText(outage->time.start - run.Zero(), 1));
             row.push_back(outage->reason);
         }

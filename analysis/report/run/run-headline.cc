@@ -19,8 +19,8 @@ namespace etcdlab::report
 namespace
 {
 
-/// A brief headline has this many findings, and those that its block of results does not show.
-constexpr std::size_t BRIEF_FINDINGS = 2;
+/// A headline has at most so many sentences.
+constexpr std::size_t HEADLINE_SENTENCES = 2;
 
 class HeadlineBuilder
 {
@@ -31,45 +31,38 @@ class HeadlineBuilder
           m_outcomes(run.facts.outcomes.value_or(Outcomes{})),
           m_faults(EffectiveFaults(run)),
           m_findings(FindingsOf(run)),
-          m_subject(study::MainSubject({run})),
-          m_all(study::SubjectOf(requests))
+          m_subject(study::MainSubject({run}))
     {
     }
 
-    /// @param brief whether to leave out what a block of results shows
-    Headline Tell(bool brief) const
+    /// The most important first.
+    std::vector<std::string> Sentences() const
     {
-        Headline headline = m_findings.empty() ? Headline{Capitalized(Speed()) + "."} : Opening();
-        headline.Add(m_findings.empty() && !m_faults.empty()
-                         ? FaultsClause(m_run, m_faults, " and ") + "."
-                         : "");
-        for (std::size_t i = 1; i < m_findings.size(); ++i)
-        {
-            if (!brief || i < BRIEF_FINDINGS || !IsLeftToResultsBlock(m_findings[i].kind))
-            {
-                headline.Add(FindingSentence(m_findings[i], m_run, m_requests));
-            }
-        }
-        headline.Add(LineSentences(m_run));
-        headline.Add(MarkedDownSentence(m_run));
-        headline.Add(QueueingSentence(m_run));
-        headline.Add(
-            !m_run.facts.timelines && (Has(FindingKind::GAP) || Has(FindingKind::API_SERVER_GAP) ||
-                                       Has(FindingKind::NO_OUTAGE))
-                ? "This run has no timelines, so outages are gaps between successful requests."
-                : "");
+        auto all = m_findings.empty() ? std::vector{Capitalized(Speed()) + "."} : Opening();
         if (Has(FindingKind::OVERLOAD))
         {
-            headline.Add(m_faults.empty() ? "Latency depends on the length of the run, so the "
-                                            "values below hold only for this run [overloaded]."
-                                          : "The values below mix the effects of the overload and "
-                                            "of the faults [overloaded].");
+            all.insert(all.begin() + 1,
+                       m_faults.empty() ? "Latency depends on the length of the run, so the "
+                                          "values below hold only for this run [overloaded]."
+                                        : "The values below mix the effects of the overload and "
+                                          "of the faults [overloaded].");
         }
-        else if (!brief)
+        // The timelines show the further outages, so other findings come before them.
+        std::vector rest(m_findings.begin() + (m_findings.empty() ? 0 : 1), m_findings.end());
+        std::ranges::stable_partition(rest, [](const RunFinding& each) {
+            return each.kind != FindingKind::API_SERVER_DOWN && !IsOrderedByDuration(each.kind);
+        });
+        for (const auto& finding : rest)
         {
-            AddResults(headline);
+            if (!IsLeftToResultsBlock(finding.kind))
+            {
+                all.push_back(FindingSentence(finding, m_run, m_requests));
+            }
         }
-        return headline;
+        std::ranges::copy(LineSentences(m_run), std::back_inserter(all));
+        all.insert(all.end(), {MarkedDownSentence(m_run), QueueingSentence(m_run)});
+        std::erase(all, "");
+        return all;
     }
 
   private:
@@ -77,10 +70,10 @@ class HeadlineBuilder
     {
         if (kind == FindingKind::BAD_SECONDS) // unless they are all that shows a lasting problem
         {
-            return std::ranges::any_of(m_findings, &RunFinding::downAtEnd) || !StaysBad(m_run);
+            return std::ranges::any_of(m_findings, &RunFinding::downAtEnd) ||
+                   HarmToClients(m_run.facts).lastingShare == 0;
         }
-        return kind == FindingKind::FAILED || kind == FindingKind::DEGRADED_LATENCY ||
-               kind == FindingKind::NO_TOLERANCE;
+        return kind == FindingKind::FAILED || kind == FindingKind::NO_TOLERANCE;
     }
 
     bool Has(FindingKind kind) const
@@ -89,18 +82,19 @@ class HeadlineBuilder
     }
 
     /// The first finding after its faults, and then the other faults, which may explain the other findings.
-    Headline Opening() const
+    std::vector<std::string> Opening() const
     {
         const auto& first = m_findings.front();
         const auto causes =
             first.kind == FindingKind::OVERLOAD ? std::vector<LoggedFault>() : first.faults;
         const bool isEarly = !causes.empty() && !m_requests.empty() &&
                              causes.back().record.start < m_requests.front().start;
-        Headline headline{causes.empty() ? FindingSentence(first, m_run, m_requests)
-                                         : fmt::format("{}{}, and {}.",
-                                                       FaultsClause(m_run, causes),
-                                                       isEarly ? " before the load began" : "",
-                                                       FindingClause(first, m_run, m_requests))};
+        std::vector sentences{causes.empty()
+                                  ? FindingSentence(first, m_run, m_requests)
+                                  : fmt::format("{}{}, and {}.",
+                                                FaultsClause(m_run, causes),
+                                                isEarly ? " before the load began" : "",
+                                                FindingClause(first, m_run, m_requests))};
         auto others = m_faults;
         std::erase_if(others, [&causes](const LoggedFault& fault) {
             return std::ranges::count(causes, fault) > 0;
@@ -110,15 +104,15 @@ class HeadlineBuilder
             rescue != m_faults.end())
         {
             // A recovery consists of many steps, which are not news.
-            headline.Add(FaultsClause(m_run, {*rescue}) +
-                         ", which is a manual step by an operator.");
+            sentences.push_back(FaultsClause(m_run, {*rescue}) +
+                                ", which is a manual step by an operator.");
         }
         else if (!others.empty())
         {
-            headline.Add(FaultsClause(m_run, others, " and ") +
-                         (causes.empty() ? "." : " as well."));
+            sentences.push_back(FaultsClause(m_run, others, " and ") +
+                                (causes.empty() ? "." : " as well."));
         }
-        return headline;
+        return sentences;
     }
 
     /// An outage that an operator ended says nothing about how fast etcd recovers.
@@ -130,29 +124,6 @@ class HeadlineBuilder
                    ClusterOutages(m_outcomes).windows, [&record](const Window& outage) {
                        return outage.start < record.start && record.start <= outage.end;
                    });
-    }
-
-    void AddResults(Headline& headline) const
-    {
-        if (m_run.ok > 0)
-        {
-            headline.Add(m_run.failed > 0 ? ""
-                         : m_run.ok == 1
-                             ? "The only " + m_all.Noun() + " succeeded."
-                             : "All " + output::Grouped(SpokenCount(m_run.ok, m_all.Noun())) +
-                                   " succeeded.");
-            headline.Add(m_findings.empty()                   ? Ways()
-                         : Has(FindingKind::DEGRADED_LATENCY) ? ""
-                                                              : Capitalized(Speed()) + ".");
-            headline.Add(Stale());
-            headline.Add(m_outcomes.acknowledged > 0 && m_outcomes.lost == 0
-                             ? "No acknowledged write was lost."
-                             : "");
-        }
-        if (m_run.failed > 0 && (m_run.ok == 0 || m_faults.empty()))
-        {
-            headline.Add("Errors: " + FailuresText(m_run) + ".");
-        }
     }
 
     std::string Speed() const
@@ -174,48 +145,12 @@ class HeadlineBuilder
                    : fmt::format("mean {} latency was {}", subject.Noun(), mean);
     }
 
-    /// The fastest and the slowest member if they differ, otherwise the throughput.
-    std::string Ways() const
-    {
-        std::vector<std::pair<double, std::string>> means;
-        for (const auto& member : m_run.facts.members)
-        {
-            if (const auto mean = m_subject.Mean(m_run, member.name))
-            {
-                means.emplace_back(*mean,
-                                   member.name +
-                                       (member.name == m_run.facts.leader ? " (the leader)" : ""));
-            }
-        }
-        std::sort(means.begin(), means.end());
-        return means.empty() || means.back().first < 1.2 * means.front().first
-                   ? "Throughput was " + output::Grouped(ThreeDigits(m_run.throughputPerSecond)) +
-                         "/s."
-                   : fmt::format("Mean {} latency ranged from {} through {} to {} through {}.",
-                                 m_subject.Noun(),
-                                 SpokenMs(means.front().first),
-                                 means.front().second,
-                                 SpokenMs(means.back().first),
-                                 means.back().second);
-    }
-
-    std::string Stale() const
-    {
-        const auto reads = m_outcomes.serializable.find(ALL_MEMBERS);
-        return reads == m_outcomes.serializable.end() || reads->second.stale == 0
-                   ? ""
-                   : fmt::format("{} returned stale data, up to {} old.",
-                                 SpokenCount(reads->second.stale, "serializable read"),
-                                 SpokenTime(reads->second.oldest));
-    }
-
     const Summary& m_run;
     const std::vector<RequestRecord>& m_requests;
     Outcomes m_outcomes;
     std::vector<LoggedFault> m_faults;
     std::vector<RunFinding> m_findings;
     study::Subject m_subject; //!< whose speed is told
-    study::Subject m_all;     //!< Of all requests.
 };
 
 } // namespace
@@ -223,13 +158,17 @@ class HeadlineBuilder
 Headline
 RunHeadline(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    return HeadlineBuilder(run, requests).Tell(false);
+    auto sentences = HeadlineBuilder(run, requests).Sentences();
+    sentences.resize(HEADLINE_SENTENCES);
+    return {sentences[0], sentences[1]};
 }
 
-Headline
-BriefRunHeadline(const Summary& run, const std::vector<RequestRecord>& requests)
+std::string
+FurtherFindings(const Summary& run, const std::vector<RequestRecord>& requests)
 {
-    return HeadlineBuilder(run, requests).Tell(true);
+    const auto sentences = HeadlineBuilder(run, requests).Sentences();
+    return output::Join(
+        std::span(sentences).subspan(std::min(HEADLINE_SENTENCES, sentences.size())), " ");
 }
 
 Unavailability

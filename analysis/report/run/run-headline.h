@@ -12,14 +12,14 @@ namespace etcdlab::report
 
 /**
  * "The leader crashed, and the cluster could not commit writes for 1.6 s." The sentence has the first of
- * the run's findings with its faults, and the others follow. Without findings it gives the mean latency.
+ * the run's findings with its faults. Without findings it gives the mean latency. At most one more follows.
  *
  * @param requests those of requests.csv. Without them it says less
  */
 Headline RunHeadline(const Summary& run, const std::vector<RequestRecord>& requests);
 
-/// The same sentence, without the details that RunDocument shows in its block of results.
-Headline BriefRunHeadline(const Summary& run, const std::vector<RequestRecord>& requests);
+/// The sentences for which the headline has no room. It may be empty.
+std::string FurtherFindings(const Summary& run, const std::vector<RequestRecord>& requests);
 
 /// The interruptions of writes; those of all requests if writes had none.
 Unavailability OutagesOf(const Summary& run);

@@ -76,9 +76,13 @@ SingleReport(const ReportedRun& run)
     report.headline = RunHeadline(run.summary, run.requests);
     report.parts = {TimelinesPart({{name, &run}}),
                     run.requests.empty() ? BarsPart({"ms", "", {BarsByMember(run, name, subject)}})
-                                         : CoursePart({{name, &run}}, subject)};
+                                         : CoursePart({{name, &run}}, subject),
+                    RunSummaryPart(run.summary, run.requests)};
     report.warnings = {WarningLines(run.summary.facts.warnings)};
     report.sections = RunDetails(run);
+    report.sections.insert(
+        report.sections.begin(),
+        {"Further findings", "", {TextPart(FurtherFindings(run.summary, run.requests))}});
     report.sections.push_back(ScenarioWarningsSection(run.summary.facts));
     report.sections.insert(report.sections.begin(), run.replays.begin(), run.replays.end());
     return report;

@@ -7,6 +7,7 @@
 #include "analysis/report/run/line-parts.h"
 #include "analysis/report/run/outcome-fields.h"
 #include "analysis/report/run/run-headline.h"
+#include "analysis/report/run/short-summary.h"
 #include "analysis/report/run/timeline-picture.h"
 #include "analysis/report/warning-words.h"
 #include "analysis/results/measured-requests.h"
@@ -98,9 +99,8 @@ IntervalTexts(const Summary& run)
 {
     const auto& facts = run.facts;
     if (!facts.intervals || !facts.intervals->phases.contains(HEALTHY_PHASE) || facts.bottleneck ||
-        HadFaults(facts) || std::ranges::any_of(facts.warnings, [](const Warning& each) {
-            return each.code == "no-steady-state" || each.code == "never-completed";
-        }))
+        facts.settling || HadFaults(facts) || run.kubernetes ||
+        std::ranges::count(facts.warnings, "never-completed", &Warning::code) > 0)
     {
         return {};
     }
@@ -174,10 +174,13 @@ PercentilesText(const LatencyStatistics* latency, bool withTimeouts = false)
     }
     const auto count = withTimeouts ? fmt::format("{} including timeouts", latency->count)
                                     : SpokenCount(latency->count, "successful request");
-    return fmt::format("mean {} ms   p50 {} ms   p99 {} ms   ({})",
-                       ShownNumber(latency->mean),
-                       ShownNumber(latency->p50),
-                       ShownNumber(latency->p99),
+    const auto shown = [](double ms) {
+        return ms == FAILED_LATENCY ? FAILED_LATENCY_TEXT : ShownNumber(ms) + " ms";
+    };
+    return fmt::format("mean {}   p50 {}   p99 {}   ({})",
+                       shown(latency->mean),
+                       shown(latency->p50),
+                       shown(latency->p99),
                        output::Grouped(count));
 }
 
@@ -208,7 +211,7 @@ PhaseTexts(const Summary& run, const study::Subject& subject)
 {
     const auto* kind = subject.kind == study::Subject::WRITES ? PHASE_WRITES : PHASE_READS;
     std::vector<std::string> texts;
-    for (const auto* phase : {HEALTHY_PHASE, DEGRADED_PHASE, CHANGED_PHASE})
+    for (const auto* phase : {HEALTHY_PHASE, OUTAGE_PHASE, DEGRADED_PHASE, CHANGED_PHASE})
     {
         if (const auto* latency = PhaseLatency(run, phase, kind))
         {
@@ -236,8 +239,7 @@ OverallTexts(const Summary& run,
 std::vector<Field>
 LatencyFields(const Summary& run,
               const std::vector<RequestRecord>& requests,
-              const study::Subject& subject,
-              bool details)
+              const study::Subject& subject)
 {
     const auto label = Capitalized(subject.Noun()) + " latency";
     const auto overall = OverallTexts(run, requests, subject);
@@ -246,8 +248,7 @@ LatencyFields(const Summary& run,
     {
         return UnderLabel(label, overall);
     }
-    texts.push_back(
-        details || !run.facts.timelines ? fmt::format("{:8}  {}", "overall", overall.front()) : "");
+    texts.push_back(fmt::format("{:8}  {}", "overall", overall.front()));
     return UnderLabel(label, texts);
 }
 
@@ -262,16 +263,12 @@ ClientsText(const RunFacts& facts)
         return "";
     }
     return clients.bad == 0 ? "every request succeeded within " + SpokenTime(clients.deadline)
-                            : fmt::format("{}: {} did not succeed within {}",
-                                          BadSecondsText(facts),
-                                          output::Grouped(SpokenCount(clients.bad, "request")),
-                                          SpokenTime(clients.deadline));
-}
-
-std::string
-StillBadText(const Summary& run)
-{
-    return StaysBad(run) ? "Requests were still bad at the end, so a longer run has more." : "";
+           : HarmToClients(facts).lastingShare > 0
+               ? BadSecondsText(facts)
+               : fmt::format("{}: {} did not succeed within {}",
+                             BadSecondsText(facts),
+                             output::Grouped(SpokenCount(clients.bad, "request")),
+                             SpokenTime(clients.deadline));
 }
 
 /// "139 kB per request between sites, $2.78 per million requests". Empty without sites and prices.
@@ -321,36 +318,36 @@ CatchUpTexts(const RunFacts& facts)
                 period->snapshots > 0 ? " and " + SpokenCount(period->snapshots, "snapshot") : "",
                 period->finished       ? ""
                 : period->losingGround ? ", and had come no closer"
-                                       : ", when the load ended"));
+                                       : ", when the run ended"));
         }
     }
     return texts;
 }
 
-/// Throughput under faults mostly measures the run's length, so a summary with timelines leaves it out.
+/// Those of the scenario's `metrics`.
+std::vector<Field>
+RegisteredMetricFields(const Summary& run)
+{
+    std::vector<Field> fields;
+    for (const auto& [metric, values] : run.metrics)
+    {
+        fields.push_back({metric, output::Join(values, "   ", [](const auto& each) {
+                              return each.first + " " + ShownNumber(each.second);
+                          })});
+    }
+    return fields;
+}
+
 Part
 ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, bool details)
 {
-    const bool showsLoad = details || !WasDisturbed(run) || run.facts.bottleneck;
-    std::vector<Field> fields = {{"Clients", ClientsText(run.facts)}, {"", StillBadText(run)}};
+    std::vector<Field> fields = {{"Clients", ClientsText(run.facts)}};
     const auto add = [&fields](const std::vector<Field>& more) {
         fields.insert(fields.end(), more.begin(), more.end());
     };
-    add(LatencyFields(run, requests, {study::Subject::WRITES}, details));
-    add(LatencyFields(run, requests, {study::Subject::READS}, details));
-    if (!showsLoad && run.phases.contains(DEGRADED_PHASE))
-    {
-        fields.push_back({"", "Requests that an outage affected are in neither phase."});
-    }
-    if (showsLoad)
-    {
-        const bool hasUnsent = run.facts.offeredPerSecond && run.facts.clients &&
-                               run.facts.clients->unsentTime > Duration{0};
-        add(UnderLabel(
-            "Throughput",
-            {ThroughputText(run),
-             hasUnsent ? "An API server that is down sends no requests that could fail." : ""}));
-    }
+    add(LatencyFields(run, requests, {study::Subject::WRITES}));
+    add(LatencyFields(run, requests, {study::Subject::READS}));
+    fields.push_back({"Throughput", ThroughputText(run)});
     add(UnderLabel("95 % intervals", IntervalTexts(run)));
     fields.push_back({"Failed",
                       FailedText(run) + (run.kubernetes && (run.failed > 0 || HadFaults(run.facts))
@@ -358,21 +355,16 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, boo
                                              : "")});
     for (const auto& [outcome, count] : run.failures)
     {
-        fields.push_back({"", showsLoad ? fmt::format("{} x {}", count, outcome) : ""});
+        fields.push_back({"", fmt::format("{} x {}", count, outcome)});
     }
     if (run.facts.outcomes)
     {
         add(OutcomeFields(run, requests));
     }
     add(UnderLabel("Catch-up", CatchUpTexts(run.facts)));
-    for (const auto& [metric, values] : run.metrics)
-    {
-        fields.push_back({metric, output::Join(values, "   ", [](const auto& each) {
-                              return each.first + " " + ShownNumber(each.second);
-                          })});
-    }
+    add(RegisteredMetricFields(run));
     fields.push_back({"Endpoint", details ? OnlyEndpointText(run) : ""});
-    fields.push_back({"Traffic", showsLoad ? TrafficText(run.traffic) : ""});
+    fields.push_back({"Traffic", TrafficText(run.traffic)});
     fields.push_back({"Background", BackgroundText(run.facts)});
     return FieldsPart(std::move(fields));
 }
@@ -435,23 +427,44 @@ LatencyByMember(const Summary& run)
     return adds ? ColumnsPart(rows, 2) : Part();
 }
 
+/// Throughput and overall latency would then mostly measure the run's length.
+bool
+HasShortSummary(const Summary& run)
+{
+    return (HadFaults(run.facts) || WasDisturbed(run)) && !run.facts.bottleneck;
+}
+
 } // namespace
+
+Part
+RunSummaryPart(const Summary& run, const std::vector<RequestRecord>& requests)
+{
+    if (!HasShortSummary(run))
+    {
+        return ResultsBlock(run, requests, false);
+    }
+    auto fields = ShortSummaryFields(run, requests);
+    std::ranges::copy(RegisteredMetricFields(run), std::back_inserter(fields));
+    return FieldsPart(std::move(fields));
+}
 
 Document
 RunDocument(const Summary& run, const std::vector<RequestRecord>& requests, bool details)
 {
-    const auto hidden = details || !WasDisturbed(run)
+    const auto hidden = details || !HasShortSummary(run)
                             ? metric_group::NONE
                             : metric_group::THROUGHPUT | metric_group::OVERALL_LATENCY;
-    return {.headline = BriefRunHeadline(run, requests),
+    return {.headline = RunHeadline(run, requests),
             .remarks = {DefaultsLine(run.facts),
                         IdealPartsSentence(run.facts.freeOfCharge),
                         UntilLine(run.facts),
                         FullLoadLine(run, requests)},
             .warnings = {WarningLines(run.facts.warnings, ~hidden)},
             .parts = {TimelinePicture(run),
+                      !details || HasShortSummary(run) ? RunSummaryPart(run, requests) : Part(),
+                      details ? TextPart(FurtherFindings(run, requests)) : Part(),
                       details ? Indented(KubernetesTimelineTable(run)) : Part(),
-                      ResultsBlock(run, requests, details),
+                      details ? ResultsBlock(run, requests, details) : Part(),
                       details ? Indented(LatencyByMember(run)) : Part(),
                       details ? Indented(BusiestLines(run)) : Part()}};
 }

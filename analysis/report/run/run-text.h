@@ -11,8 +11,11 @@
 namespace etcdlab::report
 {
 
+/// The labelled results below the headline. If something went wrong, they are ShortSummaryFields.
+Part RunSummaryPart(const Summary& run, const std::vector<RequestRecord>& requests);
+
 /// The headline, the timelines, a block of labelled results and the warnings. What did not happen is left out.
-/// @param details whether to add Kubernetes' events, the latency through each member, and the busiest lines
+/// @param details whether to add all findings and results, Kubernetes' events, the latency through each member, and the busiest lines
 Document RunDocument(const Summary& run,
                      const std::vector<RequestRecord>& requests = {},
                      bool details = true);

@@ -92,6 +92,10 @@ StateRows(const Timelines& timelines, Duration zero)
                                       "A leader can commit",
                                       timelines.commit,
                                       RowTotal("except", timelines.commit, zero)}};
+    if (timelines.isInferred)
+    {
+        rows.erase(rows.begin());
+    }
     for (const auto& [name, timeline] : timelines.apiServers)
     {
         rows.push_back(ClientRow(TimelineRow::API_SERVER, "API server " + name, timeline, zero));
@@ -168,7 +172,7 @@ TimelineRows(const Summary& run)
 {
     auto rows = run.facts.timelines ? StateRows(*run.facts.timelines, ClockZero(run.facts, {}))
                                     : std::vector<TimelineRow>();
-    if (run.facts.clients)
+    if (run.facts.clients && run.facts.clients->end > Duration{0}) // Kubernetes may have no probe.
     {
         rows.push_back(RequestsRow(run.facts));
     }
@@ -260,7 +264,10 @@ TimelinePicture(const Summary& run)
         }
         text += row.totals.empty() ? "" : "  " + row.totals;
     }
-    return output::PreformattedPart(text + "\n");
+    const bool isInferred = run.facts.timelines && run.facts.timelines->isInferred;
+    return output::PreformattedPart(
+        text + (isInferred ? "\n  The outages are inferred from gaps between successful requests.\n"
+                           : "\n"));
 }
 
 nlohmann::ordered_json

@@ -120,15 +120,6 @@ RangeHeadline(const study::SweepView& view)
 Headline
 MetricHeadline(const study::SweepView& view, std::size_t points)
 {
-    const auto& warnings = view.sweep.warnings;
-    const bool isOfRecovery = view.info.group == metric_group::CLIENTS ||
-                              view.info.source == study::MetricSource::DISRUPTION;
-    if ((isOfRecovery && warnings.contains("load-ended")) ||
-        (study::IsOfEvictions(view.info) && warnings.contains("ended-too-early")))
-    {
-        return {MetricRange(view) + " so far.",
-                "Some runs ended too early, so longer ones can give other values."};
-    }
     if (points == 1)
     {
         return OnePointHeadline(view);

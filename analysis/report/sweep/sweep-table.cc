@@ -140,6 +140,10 @@ MetricText(std::vector<Json> values)
         return "-";
     }
     const auto share = values.size() == runs ? "" : fmt::format(" ({} of {})", values.size(), runs);
+    if (const auto failed = std::ranges::count(values, Json(FAILED_LATENCY_TEXT)); failed > 0)
+    {
+        return fmt::format("{} ({} of {})", FAILED_LATENCY_TEXT, failed, runs);
+    }
     if (values.front().is_string())
     {
         const bool same = std::all_of(

@@ -26,24 +26,6 @@ IsNear(const Choice& choice, const Choice& best)
            choice.Mean() <= (1 + 2 * AS_GOOD_WITHIN) * best.Mean();
 }
 
-/// For a loss from which no API server recovers fully, such as without keepalives.
-double
-MeanOfLateSuccesses(const RunResult& run)
-{
-    double sum = 0;
-    double count = 0;
-    for (const auto& request : run.requests)
-    {
-        if (request.outcome == "ok" && request.start > run.facts.faults.front().record.start &&
-            IsTrueThroughout(run.facts.timelines.value().commit, {request.start, request.end}))
-        {
-            sum += Milliseconds(request.end - request.start);
-            ++count;
-        }
-    }
-    return count > 0 ? sum / count : throw RunError("no request succeeded after the loss");
-}
-
 /// What the API servers elsewhere see of a loss.
 nlohmann::ordered_json
 MetricsOfLoss(Scenario scenario,
@@ -56,13 +38,16 @@ MetricsOfLoss(Scenario scenario,
     scenario.workload.warmup = 0;
     scenario.faults = {
         {FailureTime(scenario), PolicyConfig("site-loss", {{"target", trial.lostSite}})}};
-    RunResult last;
-    const auto simulate = [&](const Scenario& each) { return last = simulator.run(each); };
     const auto run =
-        RunUntilSettled(scenario, scenario.LeavesLatencyToChance() ? 10s : 0s, simulate).summary;
+        RunUntilSettled(scenario, scenario.LeavesLatencyToChance() ? 10s : 0s, simulator.run)
+            .summary;
+    // Without keepalives, no API server may recover fully.
     const auto* latency = PhaseLatency(run, DEGRADED_PHASE, PHASE_ALL);
+    latency = latency != nullptr ? latency : PhaseLatency(run, OUTAGE_PHASE, PHASE_ALL);
     return {
-        {"mean_ms", latency != nullptr ? latency->mean : MeanOfLateSuccesses(last)},
+        {"mean_ms",
+         latency != nullptr ? latency->mean
+                            : throw RunError("no request succeeded after the loss")},
         {"pause_s", ReadingsOf(run).byPath[MetricNamed("longest_outage_ms").path].value / 1000}};
 }
 

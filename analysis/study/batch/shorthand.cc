@@ -2,7 +2,6 @@
 #include "analysis/study/batch/shorthand.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/fault-table.h"
 #include "helper/scenario/control-plane.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
@@ -21,9 +20,6 @@ namespace
 {
 
 using SettingList = std::vector<std::string>;
-
-/// A run goes on for so long after its last fault: an election, and etcd's request timeout of 7 s.
-constexpr std::chrono::seconds AFTER_THE_LAST_FAULT{15};
 
 /// Larger sweeps need a plan, which is checked without simulating and can be sharded.
 constexpr std::size_t MOST_VARIANTS = 1000;
@@ -159,8 +155,6 @@ class ShorthandExpander
 
     SettingList Expand(const Shorthand& shorthand)
     {
-        const bool hasLength =
-            !shorthand.duration.empty() || SetsAny(m_settings, {"workload.count", DurationKey()});
         if (!shorthand.rate.empty())
         {
             SetRate(shorthand.rate);
@@ -184,10 +178,6 @@ class ShorthandExpander
         if (!shorthand.faults.empty())
         {
             AddFaults(shorthand.faults);
-        }
-        if (!shorthand.faults.empty() && !hasLength)
-        {
-            ExtendPastFaults();
         }
         return m_settings;
     }
@@ -279,22 +269,6 @@ class ShorthandExpander
         }
     }
 
-    void ExtendPastFaults()
-    {
-        const auto& workload = m_scenario.workload;
-        const auto end =
-            std::chrono::ceil<std::chrono::seconds>(LastFault(m_scenario)) + AFTER_THE_LAST_FAULT;
-        const double seconds = m_scenario.kubernetes ? ToSeconds(m_scenario.kubernetes->duration)
-                               : workload.duration > Duration{0} ? ToSeconds(workload.duration)
-                               : workload.rate > 0
-                                   ? static_cast<double>(workload.count) / workload.rate
-                                   : 0;
-        if (seconds < ToSeconds(end) && workload.type.name != "replay")
-        {
-            Apply("--fault", {DurationKey() + "=" + Format(Duration(end))});
-        }
-    }
-
     const ScenarioReader& m_read;
     SettingList m_settings;
     Scenario m_scenario; //!< With the settings so far.
@@ -348,7 +322,7 @@ WholeFaults(const SettingList& items)
     return faults;
 }
 
-/// Each of several faults gets the load and the length of the one that needs the longest run.
+/// The variant without a fault gets the load of those with one.
 SettingList
 WithVariedFault(const ScenarioReader& read,
                 const Variant& variant,
@@ -360,19 +334,16 @@ WithVariedFault(const ScenarioReader& read,
         own.faults.insert(own.faults.end(), fault == NO_FAULT ? 0 : 1, fault);
         return WithShorthand(read, variant.settings, own);
     };
-    const auto longest = std::ranges::max(faults, {}, [&](const auto& fault) {
-        return std::pair(fault != NO_FAULT, LastFault(ReadUnfinished(read, with(fault))));
-    });
-    auto settings = with(longest);
+    auto settings = with(
+        variant.fault != NO_FAULT
+            ? variant.fault
+            : *std::ranges::find_if(faults, [](const auto& fault) { return fault != NO_FAULT; }));
     if (const auto scenario = read(settings); WhyLoadIsFixed(scenario).empty())
     {
         // A run without faults has other defaults.
         const auto& load = scenario.workload;
         settings.push_back("workload.rate=" + FormatNumber(load.rate, "/s"));
         settings.push_back(fmt::format("workload.staggered={}", load.staggered));
-        settings.push_back(load.duration > Duration{0}
-                               ? "workload.duration=" + Format(load.duration)
-                               : fmt::format("workload.count={}", load.count));
     }
     else if (scenario.kubernetes && faults.size() - faults.count(NO_FAULT) == 1)
     {

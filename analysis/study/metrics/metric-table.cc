@@ -74,6 +74,20 @@ LatencyMetric(const std::string& phase,
     return metric;
 }
 
+MetricInfo
+WholeRunMetric(const std::string& statistic, MetricUse use)
+{
+    auto metric = LatencyAt("/latency_of_run_ms/" + statistic, "request", statistic);
+    metric.name = statistic + "_ms";
+    metric.label = (statistic == "mean" ? "Mean" : statistic) + " latency, whole run";
+    metric.clause = statistic + " latency over the whole run is";
+    metric.advantage += " over the whole run";
+    metric.group = metric_group::PHASE_LATENCY;
+    metric.use = use;
+    metric.scope = MetricScope::TIMED;
+    return metric;
+}
+
 /// @param noun "number of leader changes"
 MetricInfo
 Detail(const std::string& name,
@@ -158,8 +172,7 @@ MetricTable()
          groups::OUTAGES,
          OUTAGE,
          OUTAGE_MS,
-         PRIMARY,
-         NO_TIMELINES},
+         DETAIL},
         {"bad_s",
          "Bad seconds",
          "s",
@@ -216,7 +229,7 @@ MetricTable()
          "the API is unavailable for",
          "the API is more available",
          groups::KUBERNETES,
-         DISRUPTION,
+         API_OUTAGE,
          OUTAGE_S,
          CONTEXT,
          FAULTS},
@@ -227,7 +240,7 @@ MetricTable()
          "no controller runs for",
          "controllers recover sooner",
          groups::KUBERNETES,
-         DISRUPTION,
+         CONTROLLERS,
          OUTAGE_S,
          CONTEXT,
          FAULTS},
@@ -277,14 +290,16 @@ MetricTable()
         LatencyMetric(HEALTHY_PHASE, PHASE_ALL, "mean", CONTEXT, MIXED_LOAD),
         LatencyMetric(HEALTHY_PHASE, PHASE_WRITES, "mean"),
         LatencyMetric(DEGRADED_PHASE, PHASE_WRITES, "mean"),
-        LatencyMetric(CHANGED_PHASE, PHASE_WRITES, "mean"),
+        LatencyMetric(CHANGED_PHASE, PHASE_WRITES, "mean", PRIMARY, OPERATIONS),
         LatencyMetric(HEALTHY_PHASE, PHASE_READS, "mean"),
         LatencyMetric(DEGRADED_PHASE, PHASE_READS, "mean"),
-        LatencyMetric(CHANGED_PHASE, PHASE_READS, "mean"),
+        LatencyMetric(CHANGED_PHASE, PHASE_READS, "mean", PRIMARY, OPERATIONS),
         LatencyMetric(HEALTHY_PHASE, PHASE_WRITES, "p99"),
         LatencyMetric(DEGRADED_PHASE, PHASE_WRITES, "p99"),
         LatencyMetric(HEALTHY_PHASE, PHASE_READS, "p99"),
         LatencyMetric(DEGRADED_PHASE, PHASE_READS, "p99"),
+        WholeRunMetric("mean", PRIMARY),
+        WholeRunMetric("p99", PRIMARY),
         {"throughput_per_s",
          "Throughput",
          "/s",
@@ -300,6 +315,7 @@ MetricTable()
         LatencyMetric(HEALTHY_PHASE, PHASE_ALL, "p99", DETAIL, MIXED_LOAD),
         LatencyMetric(HEALTHY_PHASE, PHASE_WRITES, "p50", DETAIL),
         LatencyMetric(HEALTHY_PHASE, PHASE_READS, "p50", DETAIL),
+        WholeRunMetric("p50", DETAIL),
         {"failover_ms",
          "Failover time",
          "ms",
@@ -356,24 +372,24 @@ MetricTableNames()
     return names;
 }
 
-bool
-IsOfEvictions(const MetricInfo& metric)
+MetricInfo
+WithPhase(MetricInfo metric)
 {
-    return metric.group == metric_group::KUBERNETES && metric.use != MetricUse::DETAIL &&
-           metric.source != MetricSource::DISRUPTION;
+    if (metric.path.starts_with(fmt::format("/latency_by_phase_ms/{}/", HEALTHY_PHASE)))
+    {
+        metric.label += ", healthy";
+        metric.clause.insert(0, "healthy ");
+    }
+    return metric;
 }
 
 MetricInfo
 MetricNamed(const std::string& name, bool ofAnyProgram)
 {
-    // `sweep --vary` calls its columns mean_ms, p50_ms and p99_ms.
-    for (const auto& alias : {name, "write_" + name})
+    if (const auto found = std::ranges::find(MetricTable(), name, &MetricInfo::name);
+        found != MetricTable().end())
     {
-        if (const auto found = std::ranges::find(MetricTable(), alias, &MetricInfo::name);
-            found != MetricTable().end())
-        {
-            return *found;
-        }
+        return *found;
     }
     const auto own = name.substr(name.starts_with(MAXIMIZED) ? MAXIMIZED.size() : 0);
     if (const auto dot = own.find('.');
@@ -400,6 +416,7 @@ MetricAtPath(const std::string& path, const std::string& name)
         {"latency_ms", metric_group::OVERALL_LATENCY},
         {"latency_with_timeouts_ms", metric_group::PHASE_LATENCY},
         {"latency_by_phase_ms", metric_group::PHASE_LATENCY},
+        {"latency_of_run_ms", metric_group::PHASE_LATENCY},
         {"outcomes", metric_group::OUTAGES},
         {"clients", metric_group::CLIENTS},
         {"kubernetes", metric_group::KUBERNETES}};

@@ -22,6 +22,8 @@ enum class MetricSource
     BAD_SECONDS,
     FAILED_SHARE,
     DISRUPTION,
+    API_OUTAGE,
+    CONTROLLERS,
     PODS,
     INSTALL,
     LATENCY,
@@ -34,9 +36,10 @@ enum class MetricScope
     ANY,
     FAULTS, //!< A side has faults, or bad requests on a network that changes.
     NO_FAULTS,
-    NO_TIMELINES, //!< A side is from real etcd, a user's own network or a release before 0.7.0.
-    MIXED_LOAD,   //!< A side has both reads and writes, and none has faults.
-    FULL_LOAD,    //!< A closed loop or an overload, without faults.
+    OPERATIONS, //!< All faults are operations, such as adding a member.
+    TIMED,      //!< A side has faults, and the user fixed the duration of all.
+    MIXED_LOAD, //!< A side has both reads and writes, and none has faults.
+    FULL_LOAD,  //!< A closed loop or an overload, without faults.
 };
 
 enum class MetricUse
@@ -80,8 +83,8 @@ const std::vector<MetricInfo>& MetricTable();
 
 std::vector<std::string> MetricTableNames();
 
-/// Whether it is a metric of the table that waits for the node controller: NotReady workers, or their pods.
-bool IsOfEvictions(const MetricInfo& metric);
+/// For where a run may have other phases: the label and the clause of a healthy latency say "healthy".
+MetricInfo WithPhase(MetricInfo metric);
 
 /// A metric of the table, or "METRIC.KEY" for a value of one of a scenario's `metrics`.
 /// @throws InputError with the most similar name

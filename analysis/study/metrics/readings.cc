@@ -2,7 +2,6 @@
 #include "analysis/study/metrics/readings.h"
 
 #include "analysis/results/downtime.h"
-#include "analysis/results/end-of-load.h"
 #include "analysis/results/phases.h"
 #include "analysis/results/steady-state.h"
 #include "helper/scenario/document.h"
@@ -31,14 +30,15 @@ CountingError(double value, std::uint64_t count)
     return 2 * value / std::sqrt(std::max(1.0, static_cast<double>(count)));
 }
 
-/// When this share of the requests was first bad. Earlier, milder periods may have had another cause.
-Duration
-FirstAsBadAs(double share, const ClientView& clients)
+Timeline
+AsTimeline(const std::vector<Window>& windows, Duration offset, Duration end)
 {
-    const auto first = std::ranges::find_if(clients.periods, [share](const BadPeriod& period) {
-        return period.share >= SixDecimals(share);
-    });
-    return (first == clients.periods.end() ? clients.periods.front() : *first).time.start;
+    Timeline timeline;
+    for (const auto& [start, stop] : windows)
+    {
+        timeline.push_back({.time = {offset + start, offset + stop}, .downAtEnd = stop >= end});
+    }
+    return timeline;
 }
 
 class MetricReader
@@ -50,8 +50,6 @@ class MetricReader
           m_conditions(run.facts.conditions.value_or(Conditions())),
           m_timelines(run.facts.timelines.value_or(Timelines())),
           m_outcomes(run.facts.outcomes.value_or(Outcomes())),
-          m_end(run.facts.clients ? JudgeEndOfLoad(run.facts, run.kubernetes.has_value())
-                                  : EndOfLoad()),
           m_zero(run.facts.loadBegin.value_or(Duration{0})),
           m_lastFault(run.facts.faults.empty() ? m_zero : run.facts.faults.back().record.start)
     {
@@ -59,11 +57,15 @@ class MetricReader
 
     std::optional<Reading> Read(const MetricInfo& metric) const
     {
-        const auto value = At(metric.path);
-        if (!value && metric.source == MetricSource::LATENCY)
+        if (metric.source == MetricSource::LATENCY)
         {
-            return HealthyInstead(metric.path);
+            return PhaseOrHealthyLatency(metric.path);
         }
+        if (!HasValue(m_json, metric))
+        {
+            return std::nullopt;
+        }
+        const auto value = At(metric.path);
         if (!value)
         {
             const bool failed = metric.source == MetricSource::INSTALL && m_run.kubernetes &&
@@ -74,30 +76,29 @@ class MetricReader
         switch (metric.source)
         {
         case MetricSource::EXACT:
-            return Count(metric, *value);
+            return metric.group == metric_group::CLIENTS ? OfFailures({*value}) : Reading{*value};
         case MetricSource::QUORUM:
-            return WithEnd({*value}, m_timelines.quorum);
+            return WithHarm(metric, {*value}, m_timelines.quorum);
         case MetricSource::COMMIT:
-            return WithEnd(Recovery(metric, *value, 0), m_timelines.commit);
+            return WithHarm(metric, Recovery(metric, *value, 0), m_timelines.commit);
         case MetricSource::CUT_OFF:
-            return WithEnd(Recovery(metric, *value), MeanOfApiServers(m_timelines));
+            return WithHarm(metric, Recovery(metric, *value), MeanOfApiServers(m_timelines));
         case MetricSource::OUTAGE:
-            return WithEnd(Recovery(metric, *value), LastWriteOutage());
+            return WithHarm(metric, Recovery(metric, *value), WriteOutages());
         case MetricSource::BAD_SECONDS:
-            return BadSeconds(Recovery(metric, *value));
+            return BadSeconds(metric, Recovery(metric, *value));
         case MetricSource::FAILED_SHARE:
             return OfFailures(FailedShare(*value));
         case MetricSource::DISRUPTION:
-            return WithOpenEnd(Recovery(metric, *value), LastDisruption(*value), m_end.isTooEarly);
+        case MetricSource::API_OUTAGE:
+        case MetricSource::CONTROLLERS:
+            return WithHarm(metric, Recovery(metric, *value), ControlPlaneOutages(metric.source));
         case MetricSource::PODS:
-            return WithOpenEnd(Recovery(metric, *value),
-                               {LongestPodDowntime(m_run).value()},
-                               MayStillEvict(m_run));
+            return WithHarm(metric, Recovery(metric, *value), {LongestPodDowntime(m_run).value()});
         case MetricSource::INSTALL:
             return Pace({*value, MEAN_WITHIN * *value, MEAN_WITHIN * *value});
         case MetricSource::LATENCY:
-            return InheritsBacklog(metric.path) ? std::nullopt
-                                                : std::optional(Latency(metric.path, *value));
+            break;
         case MetricSource::THROUGHPUT:
             return Throughput(metric.path, *value);
         }
@@ -107,10 +108,11 @@ class MetricReader
   private:
     std::optional<double> At(const std::string& path) const
     {
-        const nlohmann::ordered_json::json_pointer pointer(path.starts_with('/') ? path : "");
-        return m_json.contains(pointer) && m_json.at(pointer).is_number()
-                   ? std::optional(m_json.at(pointer).get<double>())
-                   : std::nullopt;
+        const nlohmann::ordered_json::json_pointer pointer(path.starts_with('/') ? path : "/");
+        const auto value = m_json.contains(pointer) ? m_json.at(pointer) : nullptr;
+        return value.is_number()              ? std::optional(value.get<double>())
+               : value == FAILED_LATENCY_TEXT ? std::optional(FAILED_LATENCY)
+                                              : std::nullopt;
     }
 
     /// With the run's own interval. Without one, it is as wide as that of a run without a warning can be.
@@ -119,7 +121,7 @@ class MetricReader
         const double widest = (path.ends_with("/mean") ? MEAN_WITHIN : P99_WITHIN) * value;
         return {value,
                 value - At("/intervals" + path + "/low").value_or(value - widest),
-                At("/intervals" + path + "/high").value_or(value + widest) - value};
+                std::max(0.0, At("/intervals" + path + "/high").value_or(value + widest) - value)};
     }
 
     /// It depends on the leaders up to a time. A transfer is much faster than an election timeout, and is no chance.
@@ -167,124 +169,109 @@ class MetricReader
                            IsDownAtEnd(m_timelines.quorum) ? 0 : HUGE_VAL);
     }
 
-    Reading WithEnd(Reading reading, const Timeline& timeline) const
+    Reading WithHarm(const MetricInfo& metric, Reading reading, const Timeline& timeline) const
     {
-        if (IsDownAtEnd(timeline))
+        return WithLastingPart(metric, reading, HarmOf(timeline, m_run.facts.settling));
+    }
+
+    Reading WithLastingPart(const MetricInfo& metric, Reading reading, const Harm& harm) const
+    {
+        if (harm.lastingShare == 0)
         {
-            reading.unbounded = Unbounded::DOWN_AT_END;
-            reading.severity = 1 - timeline.back().share;
-            const auto asBad = JoinedPeriods(timeline, [&](const Period& period) {
-                return period.share <= timeline.back().share;
-            });
-            reading.since = std::max(0.0, ToSeconds(asBad.back().time.start - m_zero));
+            return reading;
+        }
+        const double passing =
+            metric.unit == "ms" ? Milliseconds(harm.passing) : ToSeconds(harm.passing);
+        reading.unbounded = Unbounded::LASTING;
+        reading.severity = harm.lastingShare;
+        reading.since = std::max(0.0, ToSeconds(harm.since - m_zero));
+        reading.lasting = std::max(0.0, reading.value - passing);
+        if (const auto& settling = m_run.facts.settling; settling && settling->keepsChanging)
+        {
+            reading.severityMargin = harm.lastingShare * reading.above / reading.value;
         }
         return reading;
     }
 
-    /// What is down at the end is only a lower bound if it may still recover in a longer run.
-    Reading WithOpenEnd(Reading reading, const Timeline& timeline, bool mayRecover) const
-    {
-        reading.isLowerBound = mayRecover && IsDownAtEnd(timeline);
-        return reading.isLowerBound ? reading : WithEnd(reading, timeline);
-    }
-
-    Timeline LastWriteOutage() const
+    Timeline WriteOutages() const
     {
         const auto& writes = m_outcomes.writes;
-        return writes.windows.empty()
-                   ? Timeline()
-                   : Timeline{{.time = writes.windows.back(), .downAtEnd = !writes.recovered}};
+        return AsTimeline(
+            writes.windows, {}, writes.StaysDown() ? writes.windows.back().end : Duration::max());
     }
 
-    /// A part of the disruption, such as the API's outage, lasts to the end if it fills most of the last one.
-    Timeline LastDisruption(double seconds) const
+    Timeline ControlPlaneOutages(MetricSource source) const
     {
         const auto& seen = m_run.kubernetes.value().availability.value();
-        const auto last = seen.disruptions.empty() ? Window() : seen.disruptions.back();
-        return {
-            {.time = {seen.begin + last.start, seen.begin + last.end},
-             .downAtEnd =
-                 last.end + kube::PROBE_INTERVAL * std::ssize(m_timelines.apiServers) >= seen.end &&
-                 2 * seconds > ToSeconds(last.Length())}};
+        const auto windows = source == MetricSource::DISRUPTION ? seen.disruptions
+                             : source == MetricSource::API_OUTAGE
+                                 ? seen.api.value().unavailable
+                                 : IdleTimes(*m_run.kubernetes, kube::KUBE_CONTROLLER_MANAGER);
+        return AsTimeline(windows, seen.begin, seen.end);
     }
 
-    Reading BadSeconds(Reading reading) const
+    Reading BadSeconds(const MetricInfo& metric, Reading reading) const
     {
         const auto& clients = m_run.facts.clients.value();
+        const double error = CountingError(reading.value, clients.bad);
         reading.basis = ToSeconds(clients.deadline);
-        reading.silent = m_run.kubernetes ? 0 : static_cast<double>(ApiServersLost(m_timelines));
-        reading.below += CountingError(reading.value, clients.bad);
-        reading.above +=
-            CountingError(reading.value, clients.bad) + ToSeconds(OutageAfterLoad(m_run.facts));
-        reading = WithEnd(reading, m_end.cutOff);
-        if (m_end.furtherShare > 0)
+        reading.below += error;
+        reading.above += error;
+        reading = WithLastingPart(metric, reading, HarmToClients(m_run.facts));
+        if (!reading.IsBounded() && reading.value > 0)
         {
-            const auto& faults = m_run.facts.faults;
-            const auto cause = clients.badWhileHealthy > 0 || faults.empty()
-                                   ? m_zero
-                                   : faults.front().record.start;
-            reading.unbounded = Unbounded::DOWN_AT_END;
-            reading.severity += m_end.furtherShare;
-            reading.severityMargin = m_end.furtherShare * reading.above / reading.value;
-            reading.since =
-                ToSeconds(std::max(FirstAsBadAs(reading.severity, clients), cause) - m_zero);
+            reading.severityMargin += reading.severity * error / reading.value;
         }
-        reading.isLowerBound = !m_end.NeverEnds() && LoadEndedTooEarly(m_run.facts);
         return reading;
     }
 
-    /// A longer run raises it while the effect of a fault goes on.
-    Reading Count(const MetricInfo& metric, double count) const
-    {
-        if (metric.group == metric_group::CLIENTS)
-        {
-            return OfFailures({.value = count, .isLowerBound = KeepsFailing()});
-        }
-        return {.value = count, .isLowerBound = IsOfEvictions(metric) && MayStillEvict(m_run)};
-    }
-
-    bool KeepsFailing() const
-    {
-        return m_run.failed > 0 && HadFaults(m_run.facts) && m_end.NeverEnds();
-    }
-
-    /// Requests that wait at the end of the load can fail only because no others follow them.
+    /// While requests keep failing, a longer load has more failures.
     Reading OfFailures(Reading reading) const
     {
-        reading.isUncertain |= HadFaults(m_run.facts) && LoadEndedTooEarly(m_run.facts);
+        if (const auto harm = HarmToClients(m_run.facts); m_run.failed > 0 && harm.lastingShare > 0)
+        {
+            return WithLastingPart({}, reading, {harm.lastingShare, harm.since});
+        }
         return reading;
     }
 
-    /// While requests keep failing, their share depends on how long the load goes on.
     Reading FailedShare(double percent) const
     {
         const double margin = CountingError(percent, m_run.failed);
-        return WithLeaders(
-            {.value = percent, .below = margin, .above = margin, .isUncertain = KeepsFailing()},
-            m_zero,
-            HUGE_VAL);
+        return WithLeaders({.value = percent, .below = margin, .above = margin}, m_zero, HUGE_VAL);
     }
 
-    /// @param path /latency_by_phase_ms/PHASE/KIND/STATISTIC or /latency_ms/OPERATION/all/STATISTIC
+    /// @param path /latency_by_phase_ms/PHASE/KIND/STATISTIC, /latency_of_run_ms/STATISTIC or
+    ///             /latency_ms/OPERATION/all/STATISTIC
     Reading Latency(const std::string& path, double value) const
     {
+        if (value == FAILED_LATENCY)
+        {
+            return {.unbounded = Unbounded::FAILED, .severity = 1};
+        }
         const auto keys = Keys(path);
+        const auto& statistic = keys.back();
         const auto parent = path.substr(0, path.rfind('/'));
         const auto failed = At(parent + "/failed");
+        const double count = At(parent + "/count").value();
         auto reading = WithLeaders(
-            WithInterval(failed ? path : "/latency_ms/" + keys[1] + "/" + keys[3], value),
+            WithInterval(failed ? path : "/latency_ms/" + keys[1] + "/" + statistic, value),
             keys[1] == HEALTHY_PHASE && HadFaults(m_run.facts) ? m_zero : Duration::max(),
             LeaderEffectMs());
-        reading.failedShare = failed ? *failed / (*failed + At(parent + "/count").value())
-                                     : At("/requests/failed_percent").value() / 100;
-        reading.silent = keys[1] == DEGRADED_PHASE && LosesApiServer() ? 1 : 0;
+        reading.failedShare = !failed               ? At("/requests/failed_percent").value() / 100
+                              : statistic == "mean" ? *failed / (*failed + count)
+                                                    : 0;
         reading.workers = At("/kubernetes/availability/workers").value_or(0);
         // Too few requests may have missed the slow ones: the fewer, the more.
-        const double count = At(parent + "/count").value();
-        if (const double needed = keys[3] == "p99" ? BOUNDS_P99 : BOUNDS_MEAN; count < needed)
+        if (const double needed = statistic == "p99" ? BOUNDS_P99 : BOUNDS_MEAN; count < needed)
         {
             reading.above +=
                 (count > 1 ? value - At(parent + "/min").value() : value) * (needed / count - 1);
+        }
+        if (IsOfWholeRun(path))
+        {
+            reading.below += value * ShareOfOutages();
+            reading.above += value * ShareOfOutages();
         }
         if (m_run.facts.bottleneck)
         {
@@ -294,38 +281,57 @@ class MetricReader
         return reading;
     }
 
+    static bool IsOfWholeRun(const std::string& path)
+    {
+        return path.starts_with("/latency_of_run_ms/");
+    }
+
+    /// Their share of all waiting. Another seed may have outages that are half or twice as long.
+    double ShareOfOutages() const
+    {
+        const auto waiting = [this](const char* phase) {
+            const auto* latency = PhaseLatency(m_run, phase, PHASE_ALL);
+            return latency != nullptr ? latency->mean * static_cast<double>(latency->count) : 0;
+        };
+        return waiting(OUTAGE_PHASE) / (waiting(HEALTHY_PHASE) + waiting(OUTAGE_PHASE) +
+                                        waiting(DEGRADED_PHASE) + waiting(CHANGED_PHASE));
+    }
+
     /// Whether a phase follows an overloaded one. Its latency then shows neither whether a fault ended
     /// the overload, nor what the fault costs.
-    bool InheritsBacklog(const std::string& path) const
+    bool InheritsBacklog(const std::string& phase) const
     {
-        const auto phase = Keys(path)[1];
         return m_run.facts.bottleneck && (phase == DEGRADED_PHASE || phase == CHANGED_PHASE) &&
                PhaseLatency(m_run, HEALTHY_PHASE, PHASE_ALL) != nullptr;
     }
 
-    /// Whether an API server does not recover while a fault lasts, so that the degraded latency lacks it.
-    bool LosesApiServer() const
-    {
-        return std::ranges::any_of(m_run.facts.faults, [this](const LoggedFault& fault) {
-            const auto end = std::min(TimeInEffect(fault, m_run.facts).end, m_timelines.end);
-            return std::ranges::any_of(m_timelines.apiServers, [end](const auto& server) {
-                return !IsTrueThroughout(server.second, {end - Duration{1}, end});
-            });
-        });
-    }
-
-    /// Without faults, a run is healthy in every phase.
-    std::optional<Reading> HealthyInstead(const std::string& path) const
+    /// Without faults, a run is healthy in every phase and as a whole.
+    std::optional<Reading> PhaseOrHealthyLatency(const std::string& path) const
     {
         const auto keys = Keys(path);
-        const auto healthy = "/" + keys[0] + "/" + HEALTHY_PHASE + "/" + keys[2] + "/" + keys[3];
-        const auto value = At(healthy);
-        if (!value || HadFaults(m_run.facts))
+        const bool isWhole = IsOfWholeRun(path);
+        const bool hadFaults = HadFaults(m_run.facts);
+        if (const auto value = At(path); value && (hadFaults || !isWhole))
+        {
+            return InheritsBacklog(keys[1]) ? std::nullopt : std::optional(Latency(path, *value));
+        }
+        if (hadFaults)
         {
             return std::nullopt;
         }
-        auto reading = Latency(healthy, *value);
-        reading.standsIn = true;
+        const auto healthy = [&keys](const std::string& kind) {
+            return fmt::format("/latency_by_phase_ms/{}/{}/{}", HEALTHY_PHASE, kind, keys.back());
+        };
+        const auto instead = healthy(!isWhole                    ? keys[2]
+                                     : At(healthy(PHASE_WRITES)) ? PHASE_WRITES
+                                                                 : PHASE_ALL);
+        const auto value = At(instead);
+        if (!value || keys[0] == "latency_ms")
+        {
+            return std::nullopt;
+        }
+        auto reading = Latency(instead, *value);
+        reading.standsIn = !isWhole;
         return reading;
     }
 
@@ -352,7 +358,6 @@ class MetricReader
     Conditions m_conditions;
     Timelines m_timelines;
     Outcomes m_outcomes;
-    EndOfLoad m_end;
     Duration m_zero;
     Duration m_lastFault;
 };
@@ -419,8 +424,13 @@ IsInScope(const MetricInfo& metric, const std::vector<const Runs*>& variants)
         return any(IsDisturbed);
     case MetricScope::NO_FAULTS:
         return !any(IsDisturbed);
-    case MetricScope::NO_TIMELINES:
-        return any([](const RunFacts& facts) { return !facts.timelines; });
+    case MetricScope::OPERATIONS:
+        return !any(
+            [](const RunFacts& facts) { return !std::ranges::all_of(facts.faults, IsOperation); });
+    case MetricScope::TIMED:
+        return any(HadFaults) && !any([](const RunFacts& facts) {
+                   return !facts.conditions || !facts.conditions->isTimed;
+               });
     case MetricScope::MIXED_LOAD:
         return !any(IsDisturbed) && has(MetricNamed("write_mean_ms")) &&
                has(MetricNamed("read_mean_ms"));

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What one run shows of each metric: its value, and how much of that may be chance or the run's length.
+// What one run shows of each metric: its value, and how much of that may be chance or lasts.
 #pragma once
 
+#include "analysis/results/fault-warnings.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/metrics/metric-table.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -13,13 +15,13 @@
 namespace etcdlab::study
 {
 
-/// Why a value only shows how long the run went on. It is then worse than any other.
+/// Why a longer run would have a larger value. It then meets no bound.
 enum class Unbounded
 {
     NO,
-    DOWN_AT_END,
+    LASTING, //!< Harm that goes on until a repair. See Harm.
     OVERLOADED,
-    FAILED, //!< An install that never finished.
+    FAILED, //!< An install that never finished, or a latency that failed requests decide.
 };
 
 struct Reading
@@ -31,27 +33,39 @@ struct Reading
     Unbounded unbounded = Unbounded::NO;
     double severity = 0;       //!< If it is unbounded: the share that is affected.
     double severityMargin = 0; //!< Like `below` and `above`.
-    double since = 0;          //!< If it is down at the end: from when, in seconds of the load.
-    bool isLowerBound = false; //!< A longer load would raise it, by an unknown amount.
-    bool isUncertain = false;  //!< A longer load could raise or lower it, by an unknown amount.
+    double since = 0;          //!< If it is lasting: from when, in seconds of the load.
+    double lasting = 0;        //!< Likewise: the part of the value that its share accounts for.
 
     bool standsIn =
         false; //!< It is the healthy latency of a run without faults, in place of a later phase's.
     double failedShare = 0; //!< Of the requests behind a latency.
     double basis = 0;       //!< A setting that defines it, and must be equal on both sides.
-    double silent = 0;      //!< The senders that are missing, and so change it. Likewise.
     double workers = 0;     //!< Of the Kubernetes cluster behind a latency.
 
     std::vector<std::string> leaders = {}; //!< Those on which it depends.
     bool hasRandomLeader = false;          //!< Whether chance chose one of them.
     double leaderEffect = 0;               //!< By how much other leaders could change it, at most.
 
-    /// Whether a longer load would find the same value, apart from chance.
-    bool IsFinal() const
+    bool IsBounded() const
     {
-        return unbounded == Unbounded::NO && !isLowerBound && !isUncertain;
+        return unbounded == Unbounded::NO;
     }
 };
+
+/// Whether the number that a summary.json has for a metric means anything. It does not if the run was
+/// stopped before it had settled, or for the time of a failover that did not happen.
+bool
+HasValue(const auto& summary, const MetricInfo& metric)
+{
+    if (metric.path == "/outcomes/failover_ms" && summary.contains("outcomes") &&
+        !summary["outcomes"].contains("failover"))
+    {
+        return false;
+    }
+    return (metric.group & metric_group::AVAILABILITY) == 0 || !summary.contains("warnings") ||
+           std::ranges::none_of(summary["warnings"],
+                                [](const auto& each) { return each["code"] == UNSETTLED_CODE; });
+}
 
 struct RunReadings
 {

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <functional>
 #include <numeric>
 #include <set>
 
@@ -20,9 +21,30 @@ namespace
 
 /// Latency describes only the requests that succeeded, so it is not compared if more than this share failed.
 constexpr double MOST_FAILED = 0.01;
-/// What matters between values that never end: in the share that is affected, and in their start in seconds.
-constexpr MetricThreshold LEAST_SEVERITY{0.1, 0.2};
+/// What matters in lasting harm: in its share, and in its start in seconds.
+constexpr MetricThreshold LEAST_SEVERITY{0.01, 0.2};
 constexpr MetricThreshold LEAST_START{2, 0.2};
+
+/// The parts of a reading, in the order in which they are compared.
+using ReadingPart = double (*)(const Reading&);
+
+double
+LastingShareOf(const Reading& reading)
+{
+    return reading.severity;
+}
+
+double
+PassingPartOf(const Reading& reading)
+{
+    return reading.value - reading.lasting;
+}
+
+double
+StartOfHarm(const Reading& reading)
+{
+    return reading.since;
+}
 
 /// The readings of both sides, in each replication that both have.
 struct ReadingPairs
@@ -59,17 +81,17 @@ struct ReadingPairs
                        });
     }
 
-    ResultPairs Of(double Reading::*field) const
+    ResultPairs Of(const auto& field) const
     {
         ResultPairs pairs;
         for (const auto& [variant, baseline] : all)
         {
-            pairs.emplace_back(variant->*field, baseline->*field);
+            pairs.emplace_back(std::invoke(field, *variant), std::invoke(field, *baseline));
         }
         return pairs;
     }
 
-    double LargerMean(double Reading::*field) const
+    double LargerMean(const auto& field) const
     {
         std::pair<double, double> sums;
         for (const auto& [variant, baseline] : Of(field))
@@ -86,18 +108,7 @@ struct ReadingPairs
         });
     }
 
-    /// Whether an outcome would hide a seed with which only its favoured side never recovers.
-    bool HidesEndless(Contrast::Outcome tendency) const
-    {
-        return std::ranges::any_of(Of(&Reading::severity), [tendency](const auto& pair) {
-            const double worse = pair.first - pair.second;
-            return std::abs(worse) > LEAST_SEVERITY.amount &&
-                   (pair.first == 0 || pair.second == 0) &&
-                   tendency != (worse > 0 ? Contrast::WORSE : Contrast::BETTER);
-        });
-    }
-
-    bool Differ(double Reading::*field) const
+    bool Differ(const auto& field) const
     {
         return std::ranges::any_of(Of(field),
                                    [](const auto& pair) { return pair.first != pair.second; });
@@ -106,7 +117,7 @@ struct ReadingPairs
     /// The range that covers every pair's difference with its runs' own margins. If chance gave them different
     /// leaders, these include what the less sensitive run could gain or lose with those of the other.
     /// @return nothing if there are no margins
-    std::optional<Bounds> OwnBounds(double Reading::*field) const
+    std::optional<Bounds> OwnBounds(ReadingPart field) const
     {
         Bounds bounds{HUGE_VAL, -HUGE_VAL};
         for (const auto& [variant, baseline] : all)
@@ -115,17 +126,16 @@ struct ReadingPairs
                                            (variant->hasRandomLeader || baseline->hasRandomLeader)
                                        ? std::min(variant->leaderEffect, baseline->leaderEffect)
                                        : 0;
-            const double other = field == &Reading::severity
-                                     ? variant->severityMargin + baseline->severityMargin
-                                     : 0;
-            const bool isValue = field == &Reading::value || std::isinf(leaders);
+            const double other =
+                field == LastingShareOf ? variant->severityMargin + baseline->severityMargin : 0;
+            const bool isValue = field == PassingPartOf || std::isinf(leaders);
             const double below = isValue ? variant->below + baseline->above + leaders : other;
             const double above = isValue ? variant->above + baseline->below + leaders : other;
             if (below + above == 0)
             {
                 return std::nullopt;
             }
-            const double difference = variant->*field - baseline->*field;
+            const double difference = field(*variant) - field(*baseline);
             bounds = {std::min(bounds.low, difference - below),
                       std::max(bounds.high, difference + above)};
         }
@@ -135,7 +145,7 @@ struct ReadingPairs
 
 Contrast
 ContrastIn(const ReadingPairs& pairs,
-           double Reading::*field,
+           ReadingPart field,
            MetricThreshold threshold,
            bool moreIsBetter,
            double confidence)
@@ -163,46 +173,18 @@ ContrastIn(const ReadingPairs& pairs,
     return contrast;
 }
 
-/// Of values that never end on either side: by the share that is affected, and then by their start.
-Contrast
-ContrastOfEndless(const ReadingPairs& pairs, double confidence)
-{
-    auto share =
-        ContrastIn(pairs, &Reading::severity, {0, LEAST_SEVERITY.share}, false, confidence);
-    if (share.tendency == Contrast::SAME)
-    {
-        return ContrastIn(pairs, &Reading::since, LEAST_START, true, confidence);
-    }
-    // A small share may rest on few requests. The values have the margins that show this.
-    if (ContrastIn(pairs, &Reading::value, {}, false, confidence).outcome != share.tendency)
-    {
-        share.outcome = Contrast::UNRESOLVED;
-    }
-    return share;
-}
-
 Contrast
 ContrastOfPairs(const ReadingPairs& pairs, const MetricInfo& metric, double confidence)
 {
     if (pairs.all.empty() || pairs.isOneSided || pairs.Differ(&Reading::basis) ||
-        pairs.Differ(&Reading::silent) || pairs.AreAll(Unbounded::OVERLOADED) ||
-        pairs.AreAll(Unbounded::FAILED))
+        pairs.AreAll(Unbounded::OVERLOADED) || pairs.AreAll(Unbounded::FAILED))
     {
         return {&metric};
     }
-    if (!pairs.AreAll(Unbounded::NO))
+    if (const auto share = ContrastIn(pairs, LastingShareOf, LEAST_SEVERITY, false, confidence);
+        share.tendency != Contrast::SAME)
     {
-        if (const auto severity =
-                ContrastIn(pairs, &Reading::severity, LEAST_SEVERITY, false, confidence);
-            severity.tendency != Contrast::SAME)
-        {
-            return {&metric, severity.outcome, severity.tendency};
-        }
-        if (pairs.AreAll(Unbounded::DOWN_AT_END))
-        {
-            const auto endless = ContrastOfEndless(pairs, confidence);
-            return {&metric, endless.outcome, endless.tendency};
-        }
+        return {&metric, share.outcome, share.tendency};
     }
     if (pairs.LargerMean(&Reading::failedShare) > MOST_FAILED)
     {
@@ -215,14 +197,16 @@ ContrastOfPairs(const ReadingPairs& pairs, const MetricInfo& metric, double conf
         const auto [one, other] = pairs.Of(&Reading::workers).front();
         least.share = std::max(least.share, std::abs(one - other) / std::max(one, other));
     }
-    auto contrast = ContrastIn(pairs, &Reading::value, least, metric.moreIsBetter, confidence);
+    auto contrast = ContrastIn(pairs, PassingPartOf, least, metric.moreIsBetter, confidence);
     if (contrast.outcome == Contrast::SAME && least.share > metric.least.share)
     {
         return {&metric};
     }
-    if (pairs.HidesEndless(contrast.tendency))
+    if (pairs.AreAll(Unbounded::LASTING))
     {
-        return {&metric, Contrast::UNRESOLVED};
+        const auto start = ContrastIn(pairs, StartOfHarm, LEAST_START, true, confidence);
+        const auto& deciding = contrast.tendency == Contrast::SAME ? start : contrast;
+        return {&metric, deciding.outcome, deciding.tendency};
     }
     contrast.metric = &metric;
     contrast.ratio = PairedRatio(pairs.Of(&Reading::value));
@@ -252,15 +236,7 @@ MayMissLeaders(const Runs& runs, const std::string& path)
 Contrast
 ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, double confidence)
 {
-    const ReadingPairs pairs(baseline, variant, metric.path);
-    const auto contrast = ContrastOfPairs(pairs, metric, confidence);
-    // A lower bound can only show that its side is worse.
-    const bool restsOnUnknown = std::ranges::any_of(pairs.all, [&contrast](const auto& pair) {
-        return pair.first->isUncertain || pair.second->isUncertain ||
-               (pair.first->isLowerBound && contrast.tendency != Contrast::WORSE) ||
-               (pair.second->isLowerBound && contrast.tendency != Contrast::BETTER);
-    });
-    return restsOnUnknown ? Contrast{&metric} : contrast;
+    return ContrastOfPairs({baseline, variant, metric.path}, metric, confidence);
 }
 
 const Contrast*

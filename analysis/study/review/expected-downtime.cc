@@ -153,16 +153,14 @@ FailoverMinutes(const ReviewedLayout& layout, std::size_t replications)
                                   static_cast<double>(each.trials.size());
             for (const auto i : each.trials)
             {
-                // An outage that lasts or recurs fills the same share of the repair time as of its run.
-                const auto& effect = layout.trials[i].effect;
-                const auto& outage = effect.readings.at(MetricNamed("no_commit_ms").path);
-                const auto whole = Milliseconds(outage.unbounded == Unbounded::NO
-                                                    ? repair
-                                                    : std::chrono::seconds(effect.seconds));
+                const auto& readings = layout.trials[i].effect.readings;
+                const auto found = readings.find(MetricNamed("no_commit_ms").path);
+                const auto outage =
+                    found != readings.end() ? found->second : Reading{.severity = 1};
+                const double passing = (outage.value - outage.lasting) / Milliseconds(repair);
                 auto& sum = sums[layout.trials[i].replication];
-                sum.value +=
-                    weight * (effect.HasLeader() ? std::min(1.0, outage.value / whole) : 1);
-                sum.below = sum.above += weight * outage.above / whole;
+                sum.value += weight * std::min(1.0, outage.severity + passing);
+                sum.below = sum.above += weight * outage.above / Milliseconds(repair);
             }
         }
     }

@@ -16,17 +16,14 @@ Duration FailureTime(const Scenario& scenario);
 struct FailureRun
 {
     Summary summary;
-    Duration length{0};      //!< What --duration must be to repeat it.
-    bool settled = false;    //!< If not, outages kept recurring.
-    bool overloaded = false; //!< Whether requests kept queueing up or failing.
-    bool drifts = false;     //!< Whether their latency had not settled when the longest run ended.
+    Duration length{0}; //!< What --duration must be to repeat it.
 };
 
 /// @param scenario with an open loop or Kubernetes, and with its faults at FailureTime, if it has any
-/// @param window for how long the settled cluster is observed, at least. With 0, its load is not judged
+/// @param window for how long the settled cluster is measured, at least
 FailureRun RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate);
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Reading, value, below, above, unbounded, severity)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Reading, value, below, above, unbounded, severity, lasting)
 
 /// What a review keeps of a run. It travels as JSON from a worker process, or through the web app.
 struct FailureEffect
@@ -48,7 +45,6 @@ struct FailureEffect
     Outcome outcome = NONE;
     std::vector<std::string> cutOff; //!< The API servers that the outcome is about.
     bool anyPartlyCutOff = false;    //!< Even if the outcome is a worse one.
-    bool drifts = false;             //!< FailureRun::drifts
     std::size_t running = 0;         //!< API servers at the end.
     double outageMs = 0;             //!< In which no write could succeed.
     double impairedMs = 0; //!< Until the last API server that recovers can use all its connections.
@@ -74,7 +70,6 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FailureEffect,
                                    outcome,
                                    cutOff,
                                    anyPartlyCutOff,
-                                   drifts,
                                    running,
                                    outageMs,
                                    impairedMs,

@@ -226,14 +226,14 @@ SurvivalReadings(const std::vector<SurvivalCount>& counts)
 bool
 Objective::IsMetBy(const Reading& reading) const
 {
-    return reading.IsFinal() &&
+    return reading.IsBounded() &&
            (reading.value == bound ? !isStrict : (reading.value > bound) == metric.moreIsBetter);
 }
 
 bool
 Objective::IsCloseTo(const Reading& reading) const
 {
-    return reading.IsFinal() &&
+    return reading.IsBounded() &&
            IsMetBy({reading.value - reading.below}) != IsMetBy({reading.value + reading.above});
 }
 
@@ -276,15 +276,8 @@ WorstReading(const std::vector<Reading>& readings, const MetricInfo& metric)
     {
         return std::nullopt;
     }
-    auto worst = std::ranges::max(
+    return std::ranges::max(
         readings, {}, [&metric](const Reading& each) { return Badness(each, metric); });
-    // A value that was cut short can be the worst although it is not the largest.
-    if (worst.unbounded == Unbounded::NO)
-    {
-        worst.isLowerBound = std::ranges::any_of(readings, &Reading::isLowerBound);
-        worst.isUncertain = std::ranges::any_of(readings, &Reading::isUncertain);
-    }
-    return worst;
 }
 
 } // namespace etcdlab::study

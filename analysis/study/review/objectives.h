@@ -53,7 +53,8 @@ std::vector<Objective> ObjectivesOf(const std::vector<Scenario>& scenarios,
 inline auto
 Badness(const Reading& reading, const MetricInfo& metric)
 {
-    return std::pair(reading.severity, metric.moreIsBetter ? -reading.value : reading.value);
+    const double passing = reading.value - reading.lasting;
+    return std::pair(reading.severity, metric.moreIsBetter ? -passing : passing);
 }
 
 /// Unset if there is none.

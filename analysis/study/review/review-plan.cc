@@ -27,28 +27,12 @@ constexpr std::size_t MOST_TRIALS = 50'000;
 constexpr double FOR_DEGRADED_MEAN = 50;
 constexpr double FOR_HEALTHY_MEAN = 200;
 constexpr double FOR_PERCENTILE = 2000;
-/// An overload is found by comparing the quarters of a window, so each needs one.
+/// A window has at least so many bursts, however rare they are.
 constexpr double FEWEST_BURSTS = 4;
 /// An idle Kubernetes cluster writes about so often per second, mostly to renew leases.
 constexpr double KUBERNETES_RATE = 3;
 /// For the latency of requests that are rare.
 constexpr Duration LONGEST_WINDOW = 10min;
-
-/// Workers become NotReady, are tainted one after the other, and then lose their pods.
-Duration
-UntilEvictions(const Scenario& scenario)
-{
-    constexpr Duration DEFAULT_GRACE = 50s; // The longest of any version.
-    constexpr Duration REPLACEMENT =
-        3min; // For the controller's updates, and for new pods to start.
-    const auto& controller = scenario.kubernetes->nodeController;
-    const double tainting = controller.evictionRate > 0
-                                ? static_cast<double>(scenario.Workers()) / controller.evictionRate
-                                : 0;
-    return controller.gracePeriod.value_or(DEFAULT_GRACE) +
-           std::chrono::ceil<std::chrono::seconds>(1s * tainting) + controller.toleration +
-           REPLACEMENT;
-}
 
 /// The share of the reads or of the writes, whichever are fewer. It is 1 unless the load mixes both.
 double
@@ -299,12 +283,6 @@ class LayoutPlanner
                                                 : FOR_DEGRADED_MEAN;
         for (const auto& [metric, bound, isStrict, isImplied] : m_review.objectives)
         {
-            const bool isOfWorkers =
-                metric.source == MetricSource::BAD_SECONDS || IsOfEvictions(metric);
-            if (scenario.kubernetes && !isHealthy && isOfWorkers)
-            {
-                return UntilEvictions(scenario);
-            }
             if (IsOfHealthyCluster(metric) == isHealthy && metric.path.ends_with("/p99"))
             {
                 requests = FOR_PERCENTILE;
@@ -410,7 +388,7 @@ bool
 IsOfHealthyCluster(const MetricInfo& metric)
 {
     return Contains(Keys(metric.path.starts_with('/') ? metric.path : ""), HEALTHY_PHASE) ||
-           metric.scope == MetricScope::NO_FAULTS ||
+           metric.scope == MetricScope::NO_FAULTS || metric.scope == MetricScope::TIMED ||
            (metric.group &
             (metric_group::THROUGHPUT | metric_group::INSTALL | metric_group::OTHER)) != 0;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/run-row.h"
 
+#include "analysis/study/metrics/readings.h"
 #include "helper/scenario/document.h"
 
 #include <algorithm>
@@ -93,6 +94,14 @@ TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, 
     {
         if (!row.metrics[i].is_null() || row.empty.contains(i))
         {
+            continue;
+        }
+        const auto known =
+            std::ranges::find(MetricTable(), metrics[i].path.text, &MetricInfo::path);
+        if (known != MetricTable().end() && !HasValue(figures.summary, *known))
+        {
+            row.empty[i] = {RunStatus::OK,
+                            "the run had no such event, or it was stopped before it had settled"};
             continue;
         }
         try

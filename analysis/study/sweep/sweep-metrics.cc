@@ -16,8 +16,8 @@ namespace etcdlab::study
 MetricInfo
 ColumnMetric(const ReportedSweep& sweep, std::size_t column)
 {
-    return MetricAtPath((sweep.paths.empty() ? sweep.metrics : sweep.paths)[column],
-                        sweep.metrics[column]);
+    return WithPhase(MetricAtPath((sweep.paths.empty() ? sweep.metrics : sweep.paths)[column],
+                                  sweep.metrics[column]));
 }
 
 MetricGroups
@@ -41,9 +41,8 @@ EnsureColumn(ReportedSweep& sweep, const std::string& name)
     {
         return FindMetric(sweep, name);
     }
-    if (auto known = MetricTableNames(); !Contains(known, name) &&
-                                         !Contains(known, "write_" + name) &&
-                                         name.find('.') == std::string::npos)
+    if (auto known = MetricTableNames();
+        !Contains(known, name) && name.find('.') == std::string::npos)
     {
         known.insert(known.begin(), sweep.metrics.begin(), sweep.metrics.end());
         throw InputError(Unknown("metric", name, known));

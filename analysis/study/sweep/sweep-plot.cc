@@ -170,11 +170,8 @@ AddOmissions(const ReportedSweep& all, const ReportedSweep& shown, output::Sweep
     }
     static const std::map<std::string, std::string> STAMPS = {
         {"failed-requests", "latency omits failed requests"},
-        {"no-recovery", "an outage did not end"},
-        {"load-ended", "the load ended too early"},
-        {"overloaded", "overloaded"},
-        {"no-new-leader", "no leader at the end"},
-        {"api-server-down", "an API server stopped sending"}};
+        {"lasting-outage", "an outage did not end"},
+        {"overloaded", "overloaded"}};
     auto columns = figure.choice.metrics;
     columns.push_back(figure.choice.x);
     for (const auto& [code, count] : shown.warnings)

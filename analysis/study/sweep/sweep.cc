@@ -4,6 +4,7 @@
 #include "analysis/input/plan-reader.h"
 #include "analysis/output/checksum.h"
 #include "analysis/output/text.h"
+#include "analysis/results/downtime.h"
 #include "analysis/results/outages.h"
 #include "analysis/results/result-files.h"
 #include "analysis/results/summary.h"
@@ -36,16 +37,12 @@ NeedsSamples(const SweepPlan& plan)
            });
 }
 
-/// Whether the cluster or an API server was down at the end.
+/// Whether etcd or an API server that runs stays unable to write.
 bool
-EndsInOutage(const RunResult& result)
+HasLastingOutage(const RunFacts& facts)
 {
-    const auto& outcomes = result.facts.outcomes;
-    const auto waits = [](const auto& server) {
-        return !server.second.longestOutage.value_or(Outage{}).recovered;
-    };
-    return outcomes && (!outcomes->writes.recovered ||
-                        (!result.kubernetes && std::ranges::any_of(outcomes->apiServers, waits)));
+    const auto timelines = facts.timelines.value_or(Timelines());
+    return HarmOf(MeanOfApiServers(timelines), facts.settling).lastingShare > 0;
 }
 
 /// Each run reads its files again, so an edit would otherwise reach only the later runs.
@@ -81,7 +78,8 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
             quantiles.insert(quantiles.end(), {"p95", "p99.9"}); // those that people add most often
         }
         const auto summary = MakeSummary(result, quantiles);
-        if (summary.ok == 0)
+        if (summary.ok == 0 &&
+            !scenario.HasScheduledEvents()) // Otherwise it is the worst case of a fault.
         {
             throw RunError("no request succeeded");
         }
@@ -92,30 +90,18 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
         {
             codes.emplace_back("failed-requests");
         }
-        if (const auto& outcomes = result.facts.outcomes;
-            outcomes && !result.kubernetes && LongestDownTime(*outcomes) > Duration{0})
+        if (HasLastingOutage(result.facts))
         {
-            codes.emplace_back("api-server-down");
-        }
-        const auto failover = result.facts.outcomes.value_or(Outcomes()).failover;
-        const bool lacksLeader = (failover && failover->end >= result.facts.simulatedTime) ||
-                                 IsDownAtEnd(result.facts.timelines.value_or(Timelines()).commit);
-        if (lacksLeader || EndsInOutage(result))
-        {
-            codes.emplace_back("no-recovery");
-        }
-        if (lacksLeader)
-        {
-            codes.emplace_back("no-new-leader");
+            codes.emplace_back("lasting-outage");
         }
         row.warnings = output::Join(codes, ",");
         const auto files = ResultFiles(result);
         const RunFigures figures{SummaryJson(summary), files};
-        TakeMetrics(sweep.plan.metrics, figures, row);
         if (sweep.plan.keepsFigures)
         {
             row.kept["summary.json"] = EncodeJson(figures.summary);
         }
+        TakeMetrics(sweep.plan.metrics, figures, row);
         for (const auto& name : sweep.plan.keep)
         {
             if (const auto file = files.find(name); file != files.end())

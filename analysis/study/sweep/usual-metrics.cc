@@ -89,7 +89,11 @@ UsualMetrics(const Scenario& scenario)
     {
         for (const std::string statistic : {"mean", "p50", "p99"})
         {
-            metrics[statistic + "_ms"] = "/latency_ms/" + operations.front() + "/all/" + statistic;
+            const auto name = statistic + "_ms";
+            metrics[name] =
+                hasFaults && !scenario.kubernetes
+                    ? MetricNamed(name).path
+                    : fmt::format("/latency_ms/{}/all/{}", operations.front(), statistic);
         }
     }
     add(true, {"throughput_per_s", "failed"});

@@ -112,6 +112,13 @@ class EtcdMember : public Application
     void SetUp(MemberSetup setup);
     void SetConfig(const MemberConfig& config);
     const MemberConfig& GetConfig() const;
+
+    /// From now on, the database may grow beyond its quota. An alarm that is raised stays.
+    void SuspendQuota()
+    {
+        m_config.isQuotaSuspended = true;
+    }
+
     /// Set MemberSetup::namesLeader, before the application starts.
     void NameLeaderInAnswers();
 

@@ -291,7 +291,7 @@ bool
 EtcdServer::HasRoomFor(const Request& request) const
 {
     const auto quota = m_config.quotaBackendBytes.bytes;
-    const auto cost = quota == 0 ? 0 : SpaceCost(request);
+    const auto cost = quota == 0 || m_config.isQuotaSuspended ? 0 : SpaceCost(request);
     return cost == 0 || m_store.FileBytes() + cost < quota;
 }
 

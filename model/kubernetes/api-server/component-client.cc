@@ -186,7 +186,8 @@ ComponentClient::Finish(std::uint64_t stream, const ApiResult& result)
         .nameSpace = call.key.nameSpace,
         .name = call.key.name,
         .status = result.status,
-        .requestBytes = call.object.bytes});
+        .requestBytes = call.object.bytes,
+        .server = m_connection ? m_connection->GetServer() : nullptr});
     request.done(result);
 }
 

@@ -32,6 +32,8 @@ struct EtcdRequest
     const void* call = nullptr;
 };
 
+class ApiBackend;
+
 /// One request of a component.
 struct ApiRequest
 {
@@ -44,6 +46,8 @@ struct ApiRequest
     std::string name;
     int status = 0;                 //!< HTTP
     std::uint32_t requestBytes = 0; //!< of the object that was sent, as stored
+    /// The API server that it reached, if any. Only valid during the run, and not in files.
+    const ApiBackend* server = nullptr;
 };
 
 /// The records of one API server, in the order in which requests ended.

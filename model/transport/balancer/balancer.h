@@ -86,6 +86,12 @@ class Balancer
     /// The channel, which outlives the balancer, starts to connect.
     virtual void Start(BalancerChannel& /*channel*/) {}
 
+    /// Whether it has learnt for the first time what its policy needs. The load waits for that.
+    virtual bool HasActed() const
+    {
+        return true;
+    }
+
     /// Takes the new states when a connection has become ready or broken, or an attempt has failed.
     virtual void OnChange(const SubConnStates& states) = 0;
 

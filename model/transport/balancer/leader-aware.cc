@@ -40,6 +40,11 @@ class LeaderAware : public LeaderHint, public KnowsItsChoices
         LookSoon();
     }
 
+    bool HasActed() const override
+    {
+        return m_hasLooked;
+    }
+
   private:
     void EndHint() override
     {
@@ -94,6 +99,7 @@ class LeaderAware : public LeaderHint, public KnowsItsChoices
             return;
         }
         m_hint = Leader();
+        m_hasLooked = true;
         LookAfter(1 - LOOK_JITTER + 2 * LOOK_JITTER * m_channel->Random(), m_times.interval);
     }
 
@@ -124,6 +130,7 @@ class LeaderAware : public LeaderHint, public KnowsItsChoices
     std::vector<EndpointStatus> m_answers;
     std::size_t m_open = 0;   //!< questions of the present look without an answer
     std::uint64_t m_look = 0; //!< number of the last look
+    bool m_hasLooked = false;
 };
 
 constexpr std::string_view LEADER_AWARE_SOURCE = "gyuho/etcd client/v3/leader_routing.go";

@@ -37,6 +37,11 @@ class Nearest : public Balancer, public KnowsItsChoices
         channel.Schedule(Duration(static_cast<Duration::rep>(first)), [this] { AskAll(); });
     }
 
+    bool HasActed() const override
+    {
+        return Fastest().has_value();
+    }
+
     void OnChange(const SubConnStates& states) override
     {
         m_roundRobin->OnChange(states);

@@ -13,8 +13,8 @@ std::optional<std::size_t>
 GrpcChannel::Impl::Pick(bool isWrite)
 {
     const auto i = isWrite ? balancer->PickForWrite() : balancer->Pick();
-    hasWritten = hasWritten || isWrite;
-    if (observesPicks && isWrite == hasWritten)
+    writes += isWrite ? 1 : 0;
+    if (observesPicks && isWrite == (writes > 0))
     {
         latestPick = {i ? &endpoints.at(*i) : nullptr, Now()};
         if (onChoices)

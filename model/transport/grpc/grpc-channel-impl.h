@@ -145,7 +145,7 @@ struct GrpcChannel::Impl : BalancerChannel, std::enable_shared_from_this<GrpcCha
     std::function<void()> onChoices;  //!< may be empty
     std::vector<std::size_t> choices; //!< the balancer's, when onChoices was last set or called
     bool observesPicks = false;
-    bool hasWritten = false;
+    std::uint64_t writes = 0; //!< attempts
     bool pingsWithoutCalls = false;
     std::optional<ObservedPick> latestPick;
     GrpcTraffic traffic;

@@ -156,6 +156,18 @@ GrpcChannel::AllReady() const
 }
 
 bool
+GrpcChannel::HasBalancerActed() const
+{
+    return m_impl->balancer->HasActed();
+}
+
+std::uint64_t
+GrpcChannel::Writes() const
+{
+    return m_impl->writes;
+}
+
+bool
 GrpcChannel::IsReady(std::size_t endpoint) const
 {
     return m_impl->states.at(endpoint) == SubConnState::READY;

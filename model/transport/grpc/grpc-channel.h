@@ -90,6 +90,9 @@ class GrpcChannel
     void Start();
 
     bool AllReady() const;
+
+    /// See Balancer::HasActed.
+    bool HasBalancerActed() const;
     bool IsReady(std::size_t endpoint) const;
 
     /// Called whenever a connection has become ready or failed.
@@ -114,6 +117,9 @@ class GrpcChannel
     /// Where the latest write went, or before the first one, the latest read. It is unset if the balancer
     /// is known to use all its Choices equally.
     std::optional<ObservedPick> LatestPick() const;
+
+    /// How often it has tried to send a write.
+    std::uint64_t Writes() const;
 
     /// Set what is called when either may have changed. It must not use the channel.
     void OnChoices(std::function<void()> handler);

@@ -220,9 +220,9 @@ TEST(Summary, TextIsDocumentedAndStable)
       "all": {
         "count": 4,
         "mean": 367.75,
-        "p50": 355.5,
-        "p90": 535.0,
-        "p99": 548.5,
+        "p50": 500.0,
+        "p90": "failed",
+        "p99": "failed",
         "min": 210.0,
         "max": 550.0,
         "failed": 1
@@ -240,14 +240,24 @@ TEST(Summary, TextIsDocumentedAndStable)
       "writes": {
         "count": 3,
         "mean": 323.666667,
-        "p50": 211.0,
-        "p90": 482.2,
-        "p99": 543.22,
+        "p50": 380.5,
+        "p90": "failed",
+        "p99": "failed",
         "min": 210.0,
         "max": 550.0,
         "failed": 1
       }
     }
+  },
+  "latency_of_run_ms": {
+    "count": 3,
+    "mean": 323.666667,
+    "p50": 380.5,
+    "p90": "failed",
+    "p99": "failed",
+    "min": 210.0,
+    "max": 550.0,
+    "failed": 1
   },
   "members": {
     "e2": {

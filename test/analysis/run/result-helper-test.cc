@@ -123,7 +123,7 @@ TEST_F(OwnFaults, ALinkThatTheProgramFailsIsNoOverload)
     ns3::Simulator::Schedule(ns3::Seconds(7), [ip] { ip->SetDown(1); });
     const auto result = Simulate(members);
     EXPECT_FALSE(result.facts.bottleneck);
-    EXPECT_TRUE(Warns(result, "no-steady-state"));
+    EXPECT_FALSE(result.facts.intervals);
     EXPECT_NEAR(result.throughput.value(), 50.0 * 4 / 12, 1) << "it worked from 3 s to 7 s";
 }
 
@@ -136,7 +136,7 @@ TEST_F(OwnFaults, AStopTimeDuringTheLoadIsACrashThatLasts)
     const auto result = Simulate(members);
     ASSERT_EQ(result.facts.faults.size(), 2U);
     EXPECT_EQ(result.facts.faults[1].record.start, 7s);
-    EXPECT_FALSE(Warns(result, "fault-not-reached"));
+    EXPECT_FALSE(Warns(result, "unsettled"));
     EXPECT_TRUE(std::ranges::none_of(result.samples, [](const MemberSample& sample) {
         return sample.member == "e2" && sample.time > 6s && sample.up;
     }));
@@ -168,10 +168,9 @@ TEST_F(OwnFaults, AStopDuringTheFailoverIsWarnedOf)
     const auto members = Install();
     FaultHelper(members).CrashLeader(ns3::Seconds(5));
     const auto result = Simulate(members, 5.5);
-    EXPECT_TRUE(Warns(result, "load-ended"));
-    EXPECT_EQ(
-        report::RunHeadline(MakeSummary(result), result.requests).sentence,
-        "The leader crashed, and the cluster had no leader from 5 s until the end of the run.");
+    EXPECT_TRUE(Warns(result, "unsettled"));
+    EXPECT_EQ(report::RunHeadline(MakeSummary(result), result.requests).sentence,
+              "The leader crashed, and the cluster could not commit writes from 5 s on.");
 }
 
 TEST_F(OwnFaults, OneBeforeTheLoadIsNotTakenForHarmless)
@@ -193,7 +192,7 @@ TEST_F(OwnFaults, AnOutageLongAfterAFaultIsNotItsEffect)
     ns3::Simulator::Schedule(ns3::Seconds(10), [ip] { ip->SetDown(1); });
     const auto result = Simulate(members);
     const auto sentence = report::RunHeadline(MakeSummary(result), result.requests).sentence;
-    EXPECT_TRUE(sentence.starts_with("Writes were unavailable")) << sentence;
+    EXPECT_TRUE(sentence.starts_with("The cluster could not commit")) << sentence;
     EXPECT_FALSE(result.facts.intervals);
 }
 
@@ -239,7 +238,6 @@ TEST_F(OwnNetwork, ClientsThatDifferHaveNoSteadyState)
     InstallClient(members);
     KvClientHelper(members).Install(clients.Get(1)).Start(ns3::Seconds(10));
     const auto result = Simulate(members);
-    EXPECT_TRUE(Warns(result, "no-steady-state"));
     EXPECT_FALSE(result.facts.intervals);
     EXPECT_LT(result.throughput.value(), 60 / 7.0) << "they never ran at the same time";
 }

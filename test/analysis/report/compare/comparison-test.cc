@@ -107,12 +107,10 @@ TEST(Comparison, WarnsOnceAndOnlyOfMetricsThatItShows)
     for (auto& side : comparison.sides)
     {
         side.seeds[0].facts.warnings = {
-            {"drift", "latency rose"}, {"no-steady-state", ""}, {"assumed-load-length", ""}};
+            {"drift", "latency rose"}, {"never-completed", ""}, {"unsettled", ""}};
     }
     EXPECT_EQ(report::ComparisonDocument(comparison).warnings,
               std::vector<std::string>{"Warning: latency rose [drift]."});
-    EXPECT_EQ(report::ComparisonDocument(comparison, {}, true).warnings.size(), 2U)
-        << "the details have the throughput";
 }
 
 TEST(Comparison, OfAnOlderResultNamesTheReleases)

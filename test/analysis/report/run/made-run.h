@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/report/run/reported-run.h"
+#include "analysis/results/inferred-timelines.h"
 #include "analysis/results/request-gaps.h"
 
 #include <functional>
@@ -44,6 +45,7 @@ struct MadeRun : RunResult
             requests[i].outcome = "etcdserver: request timed out";
         }
         facts.outcomes->writes = FindGaps(requests, IsWrite, DEFAULT_DEADLINE);
+        facts.timelines = InferTimelines(facts, {});
         return *this;
     }
 

@@ -21,14 +21,7 @@ HeadlineOfMade(const MadeRun& run)
 TEST(RunHeadline, OfACalmRunIsWhatAWriteTook)
 {
     EXPECT_EQ(HeadlineOfMade(MadeRun([](int i) { return 10 + 10 * (i % 3); }, 99)).Text(),
-              "Mean write latency was 20 ms.\nAll 99 writes succeeded. Mean write latency ranged "
-              "from 10 ms through e1 (the leader) to 30 ms through e3.\n");
-}
-
-TEST(RunHeadline, OfASingleRequestIsInTheSingular)
-{
-    const auto why = HeadlineOfMade(MadeRun([](int) { return 4; }, 1)).why;
-    EXPECT_TRUE(why.starts_with("The only write succeeded. ")) << why;
+              "Mean write latency was 20 ms.\n");
 }
 
 TEST(RunHeadline, TellsReadsFromWrites)
@@ -49,13 +42,9 @@ TEST(RunHeadline, NamesTheFaultsInEffectWhenAnOutageBegan)
         .Strike({"crash", "e1", 5s, {}});
     run.Fail(50, 66, 2s).facts.outcomes->acknowledged = 84;
     run.facts.timelines.emplace().commit = {{{5s, 6600ms}, OutageReason::ELECTION}};
-    const std::string brief =
-        "The leader crashed, and the cluster could not commit writes for 1.6 s.\n"
-        "e3 was paused and e2 was stopped as well. 16 of 100 writes failed, each after 2 s.";
-    EXPECT_EQ(BriefRunHeadline(MakeSummary(run), run.requests).Text(), brief + "\n");
     EXPECT_EQ(HeadlineOfMade(run).Text(),
-              brief + " Mean write latency was 4 ms while healthy and 4 ms while degraded. No "
-                      "acknowledged write was lost.\n");
+              "The leader crashed, and the cluster could not commit writes for 1.6 s.\n"
+              "e3 was paused and e2 was stopped as well.\n");
     run.facts.outcomes->lost = 3;
     EXPECT_EQ(HeadlineOfMade(run).sentence,
               "3 faults were injected, and 3 acknowledged writes were lost.");
@@ -68,23 +57,22 @@ TEST(RunHeadline, GivesTheStartOfAnOutageThatNeverEndedOnTheClockOfTheLoad)
     auto& timelines = run.facts.timelines.emplace();
     timelines.quorum = timelines.commit = {{.time = {5s, 10s}, .downAtEnd = true}};
     EXPECT_EQ(HeadlineOfMade(run).sentence,
-              "a lost power, and the cluster had no quorum from 3 s until the end of the run.");
+              "a lost power, and the cluster had no quorum from 3 s on.");
     timelines.quorum.insert(timelines.quorum.begin(), {{{2s, 2500ms}}, {{3s, 4s}}});
     EXPECT_EQ(
         HeadlineOfMade(run).sentence,
         "a lost power, and the cluster had no quorum twice, for 1.5 s in total (longest 1 s), and "
-        "again from 3 s until the end of the run.");
+        "again from 3 s on.");
 }
 
-TEST(RunHeadline, WithoutTimelinesSaysThatItsOutagesAreGaps)
+TEST(RunHeadline, OfInferredTimelinesHasTheGapsBetweenSuccesses)
 {
-    // From 1 to 6 s, and from 9.5 s to the end of the last request at 10.9 s.
+    // From 1 to 6 s, and from 9.5 s to the end of the last request.
     const auto headline = HeadlineOfMade(
         MadeRun().Strike({"crash", "e1", 1s, {}}).Fail(10, 60, 1s).Fail(95, 100, 1s));
     EXPECT_EQ(headline.sentence,
-              "The leader crashed, and writes were unavailable twice, for at least 6.4 s in total "
-              "(longest 5 s).");
-    EXPECT_NE(headline.why.find("no timelines"), std::string::npos) << headline.why;
+              "The leader crashed, and the cluster could not commit writes for 5 s, and again from "
+              "9.5 s on.");
 }
 
 TEST(RunHeadline, CountsFailures)

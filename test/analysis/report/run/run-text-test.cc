@@ -15,8 +15,9 @@ namespace
 
 using namespace std::chrono_literals;
 
-/// Its place among the parts of a document, after the timelines and the table of Kubernetes.
-constexpr std::size_t RESULTS_BLOCK = 2;
+/// Its place among the parts of a document, after the timelines, the short summary, the further findings
+/// and the table of Kubernetes.
+constexpr std::size_t RESULTS_BLOCK = 4;
 
 Summary
 Answered(std::uint64_t ok)
@@ -99,7 +100,6 @@ TEST(RunText, SaysWhatWentWrong)
     run.failed = 10;
     run.failures = {{"etcdserver: request timed out", 10}};
     auto& outcomes = run.facts.outcomes.emplace();
-    outcomes.writes.windows = {{5s, 6500ms}, {8s, 8500ms}};
     outcomes.reigns = {{"e1", {1s, 5s}}, {"e2", {6s, 100s}}};
     outcomes.leaderChanges = 1;
     outcomes.leaderless = 1s;
@@ -110,15 +110,13 @@ TEST(RunText, SaysWhatWentWrong)
     run.facts.leader = "e2";
     EXPECT_EQ(
         Printed(RunDocument(run)),
-        "Writes were unavailable twice, for 2 s in total (longest 1.5 s).\n"
-        "The cluster had no leader for 1 s. The cluster had 1 leader change. This run has no "
-        "timelines, so outages are gaps between successful requests.\n"
+        "10 of 300 requests failed.\n"
+        "The cluster had 1 leader change.\n"
         "\n"
         "  Write latency   mean 4.5 ms   p50 4 ms   p99 9 ms   (290 successful requests)\n"
         "  Throughput      2.5/s\n"
         "  Failed          10 of 300 (3.33 %)\n"
         "                  10 x etcdserver: request timed out\n"
-        "  Outage          writes: 2 s in 2 outages, from 5 to 6.5 s, 8 to 8.5 s\n"
         "  Leader          e1 until 5 s, then e2 (1 change, 1 s without a leader)\n"
         "  Stale reads     20 of 20 serializable reads through e3, by up to 30 s or 150 revisions\n"
         "  Durability      No acknowledged write was lost.\n");

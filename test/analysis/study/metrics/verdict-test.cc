@@ -51,7 +51,7 @@ TEST(MetricTable, HasUniqueNamesShortLabelsAndPathsThatSummariesHave)
         EXPECT_LE(metric.label.size(), 30U) << metric.name;
         EXPECT_EQ(possible.Objection(FigurePath(metric.path)), "") << metric.name;
     }
-    EXPECT_EQ(MetricNamed("p99_ms").name, "write_p99_ms");
+    EXPECT_EQ(MetricNamed("p99_ms").path, "/latency_of_run_ms/p99");
     EXPECT_EQ(MetricNamed("disk.e1").path, "/metrics/disk/e1");
     EXPECT_THROW(MetricNamed("write_mean"), InputError);
 }
@@ -61,19 +61,9 @@ TEST(Contrast, IsNeverWonByASideThatAloneFailsToRecoverWithOneSeed)
     const std::vector<Reading> recovers(20, {2});
     std::vector<Reading> sooner(20, {1});
     EXPECT_EQ(OutcomeOfReadings(recovers, sooner, "bad_s"), Contrast::BETTER);
-    sooner[0] = {.value = 1, .unbounded = Unbounded::DOWN_AT_END, .severity = 1};
+    sooner[0] = {.value = 1, .unbounded = Unbounded::LASTING, .severity = 1};
     EXPECT_EQ(OutcomeOfReadings(recovers, sooner, "bad_s"), Contrast::UNRESOLVED);
     EXPECT_EQ(OutcomeOfReadings(sooner, recovers, "bad_s"), Contrast::UNRESOLVED);
-}
-
-TEST(WorstReading, IsALowerBoundIfAnyIs)
-{
-    const auto objective = ObjectivesOf({}, {"bad_s<=5s"}).front();
-    const auto isMet = [&objective](const Reading& other) {
-        return objective.IsMetBy(WorstReading({{2}, other}, objective.metric).value());
-    };
-    EXPECT_TRUE(isMet({1}));
-    EXPECT_FALSE(isMet({.value = 1, .isLowerBound = true}));
 }
 
 TEST(Contrast, OfOneSeedAddsTheIntervalsOfBothRuns)
@@ -158,13 +148,14 @@ TEST(Contrast, NeedsTheSameMetricOnBothSides)
               Contrast::NOT_COMPARABLE);
 }
 
-TEST(Contrast, RanksWhatNeverEndsByItsShareAndThenByItsStart)
+TEST(Contrast, RanksLastingHarmByItsShareThenByWhatPassesThenByItsStart)
 {
     const auto down = [](double length, double share, double since) {
         return std::vector<Reading>{{.value = length,
-                                     .unbounded = Unbounded::DOWN_AT_END,
+                                     .unbounded = Unbounded::LASTING,
                                      .severity = share,
-                                     .since = since}};
+                                     .since = since,
+                                     .lasting = length}};
     };
     EXPECT_EQ(OutcomeOfReadings({{90'000}}, down(1000, 1, 10), "cut_off_ms"), Contrast::WORSE);
     EXPECT_EQ(OutcomeOfReadings(down(1000, 1, 10), down(90'000, 1, 10), "cut_off_ms"),
@@ -176,7 +167,10 @@ TEST(Contrast, RanksWhatNeverEndsByItsShareAndThenByItsStart)
     EXPECT_EQ(OutcomeOfReadings(down(600, 0.02, 10), down(2700, 0.09, 10), "cut_off_ms"),
               Contrast::WORSE);
     auto few = down(600, 0.02, 10);
-    few[0].above = 2200;
+    auto longer = down(5000, 0.5, 20);
+    longer[0].lasting = 1000;
+    EXPECT_EQ(OutcomeOfReadings(down(90'000, 0.5, 10), longer, "cut_off_ms"), Contrast::WORSE);
+    few[0].severityMargin = 0.08;
     EXPECT_EQ(OutcomeOfReadings(few, down(2700, 0.09, 10), "cut_off_ms"), Contrast::UNRESOLVED);
     const Reading overloaded{.value = 5, .unbounded = Unbounded::OVERLOADED, .severity = 1};
     EXPECT_EQ(OutcomeOfReadings({{100}}, {overloaded}), Contrast::WORSE);
