@@ -28,8 +28,12 @@ WatchRecorder::OnNews(std::uint64_t client, const WatchNews& news)
     m_delays.resize(std::max<std::size_t>(m_delays.size(), client + 1));
     for (const auto& event : *news.events)
     {
-        m_delays[client].push_back(Now() -
-                                   m_applied[static_cast<std::size_t>(event.kv.modRevision)]);
+        const auto applied = m_applied[static_cast<std::size_t>(event.kv.modRevision)];
+        m_delays[client].push_back(Now() - applied);
+        if (event.kv.modRevision % SAMPLED_REVISIONS == 0)
+        {
+            m_deliveries.push_back({client, news.watcher, applied, Now()});
+        }
     }
 }
 

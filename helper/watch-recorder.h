@@ -30,7 +30,26 @@ class WatchRecorder
         return m_delays;
     }
 
+    /// One in so many revisions is sampled, to see whether a watch falls behind.
+    static constexpr Revision SAMPLED_REVISIONS = 10;
+
+    /// A sampled event.
+    struct Delivery
+    {
+        std::uint64_t client = 0;
+        std::uint64_t watcher = 0;
+        Duration applied{0};
+        Duration arrived{0};
+    };
+
+    /// In order of arrival.
+    const std::vector<Delivery>& Deliveries() const
+    {
+        return m_deliveries;
+    }
+
   private:
+    std::vector<Delivery> m_deliveries;
     std::vector<Duration> m_applied; //!< when the first member had each revision, from 0 on
     std::vector<std::vector<Duration>> m_delays;
 };

@@ -83,6 +83,11 @@ class World : public PlainWorld
         return m_watchRecorder.Delays();
     }
 
+    const std::vector<WatchRecorder::Delivery>& GetWatchDeliveries() const
+    {
+        return m_watchRecorder.Deliveries();
+    }
+
     /// nullptr if the scenario has none.
     const Prometheus* GetPrometheus() const
     {

@@ -20,7 +20,7 @@ set(ETCDLAB_SLOW_TESTS
     Agreement.OneKeyWithAllOrders ScenarioFile.KeepsTheMeaningOfEveryBuiltInScenario EveryChange.OnEveryShippedScenario
     */Labs.Wrong*/13_overwritten_log Bytes.WalBytesPerPutEqualTheFormulaOnEveryMember Program.FitVariesRttsCountsSizesAndBandwidths
     # Long runs of features that also have short tests.
-    Loads.HaveACapacity* DescribedCluster.LosesItsNodes* Reviews.NoticeALoadThatIsNotServed*
+    LengthOfRun.InA* Loads.HaveACapacity* DescribedCluster.LosesItsNodes* Reviews.NoticeALoadThatIsNotServed*
     Reviews.DoNotCountAFailureAsSurvived* SoundProgram.ACapacityHoldsInALongerRun
     SweepProgram.ASweepBecomesAFigureForPrint SoundProgram.ImportKeepsTheRarestFsyncs Import.OfHostsIsFollowedByCommandsThatWork
     Program.AdviseForTheThesisLinks* Program.AdviseEstimatesTheOutage* ApiServer.AnIdleClusterAsks*

@@ -78,8 +78,7 @@ CapacityHeadline(const study::Capacity& capacity)
                              SpokenMs(best->latency.p99)));
     if (!limit)
     {
-        headline.Add(
-            "Testing a higher rate would take a longer simulation than this command runs.");
+        headline.Add("The search ended before it found a rate that fails.");
     }
     else if (!limit->IsOverloaded())
     {

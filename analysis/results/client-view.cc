@@ -113,13 +113,8 @@ SentRequestsOf(const Scenario& scenario, const RunResult& result)
     const auto nodes = scenario.ClientNodes();
     for (const auto& request : result.requests)
     {
-        if (request.start >= result.facts.loadBegin)
-        {
-            const auto sender = std::ranges::find(nodes, request.client) - nodes.begin();
-            sent.push_back({.time = {request.start, request.end},
-                            .sender = static_cast<std::uint32_t>(sender),
-                            .succeeded = Succeeded(&request)});
-        }
+        const auto sender = std::ranges::find(nodes, request.client) - nodes.begin();
+        sent.push_back(OutlineOf(request, static_cast<std::uint32_t>(sender)));
     }
     return sent;
 }
@@ -157,6 +152,9 @@ ViewOfClients(const Scenario& scenario,
 {
     ClientView view{.deadline = scenario.deadline.value_or(DEFAULT_DEADLINE)};
     const Window counted{facts.loadBegin.value_or(Duration{0}), HarmEnd(facts.settling)};
+    requests = {std::ranges::lower_bound(
+                    requests, counted.start, {}, [](const auto& each) { return each.time.start; }),
+                requests.end()};
     const auto healthyUntil = HealthyUntil(scenario, facts);
     for (const auto& request : requests)
     {

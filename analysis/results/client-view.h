@@ -7,8 +7,8 @@
 // the requests. It is therefore the only one for slow disks, packet loss and overload.
 #pragma once
 
+#include "analysis/results/backlog.h"
 #include "analysis/results/harm.h"
-#include "analysis/results/sent-requests.h"
 
 #include <cstdint>
 #include <vector>
@@ -43,7 +43,6 @@ struct ClientView
 };
 
 /// The load of a run that measured all of it. With Kubernetes, it is that of the API's probe.
-/// @param result with its requests and the start of its load
 std::vector<SentRequest> SentRequestsOf(const Scenario& scenario, const RunResult& result);
 
 /// The share of the offered load that was bad in a time. @param requests by their starts

@@ -94,6 +94,23 @@ WeightedLength(const Timeline& timeline)
     return total;
 }
 
+std::optional<HealthyHarm>
+HarmOfHealthyRun(const RunFacts& facts)
+{
+    if (!facts.clients || !facts.timelines || facts.clients->end <= facts.loadBegin)
+    {
+        return std::nullopt;
+    }
+    const Window load{facts.loadBegin.value_or(Duration{0}), facts.clients->end};
+    const auto share = [&load](Duration time) {
+        return SixDecimals(std::min(1.0, ToSeconds(time) / ToSeconds(load.Length())));
+    };
+    const HealthyHarm harm{
+        share(facts.clients->badTime),
+        share(TotalLength(Intersection(WindowsOf(facts.timelines->commit), {load})))};
+    return harm == HealthyHarm() ? std::nullopt : std::optional(harm);
+}
+
 std::uint64_t
 ApiServersLost(const Timelines& timelines)
 {

@@ -18,6 +18,9 @@ Timeline MeanOfApiServers(const Timelines& timelines);
 /// The length of the periods, each weighted by the share that was false.
 Duration WeightedLength(const Timeline& timeline);
 
+/// Of a run without faults. It is unset if there was none.
+std::optional<HealthyHarm> HarmOfHealthyRun(const RunFacts& facts);
+
 /// How many API servers were down at some time.
 std::uint64_t ApiServersLost(const Timelines& timelines);
 

@@ -68,6 +68,14 @@ HarmOf(const Timeline& timeline, const std::optional<Settling>& settling)
 }
 
 void
+Describe(SummaryVisitor& v, HealthyHarm& h)
+{
+    v.Field({"bad_share", "", "share of the offered load that was bad"}, h.bad);
+    v.Field({"no_commit_share", "", "share of the time in which no leader could commit"},
+            h.noCommit);
+}
+
+void
 Describe(SummaryVisitor& v, Settling& s)
 {
     v.Field({"start_ms", "ms", "start of the last horizon, which shows the lasting harm"},

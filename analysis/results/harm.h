@@ -23,6 +23,14 @@ struct Settling
     bool operator==(const Settling&) const = default;
 };
 
+/// The shares of the time that a cluster loses even without faults, as to a stalling disk.
+struct HealthyHarm
+{
+    double bad = 0;      //!< Of the offered load.
+    double noCommit = 0; //!< Of the time.
+    bool operator==(const HealthyHarm&) const = default;
+};
+
 /// The time up to which totals of harm count.
 Duration HarmEnd(const std::optional<Settling>& settling);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/horizon.h"
 
+#include "analysis/results/backlog.h"
 #include "model/kubernetes/versions.h"
 
 #include <algorithm>
@@ -108,7 +109,8 @@ Horizon(const Scenario& scenario, const RunningTimers& timers)
         chain +=
             std::max(ControlPlaneTimers(*cluster), EvictionTimers(cluster->nodeController, timers));
     }
-    return std::chrono::ceil<std::chrono::seconds>(TIMER_MARGIN * chain);
+    return std::max(std::chrono::ceil<std::chrono::seconds>(TIMER_MARGIN * chain),
+                    std::chrono::ceil<std::chrono::seconds>(ShortestStretch(scenario)));
 }
 
 } // namespace etcdlab

@@ -82,27 +82,6 @@ HasSettled(const RequestList& requests)
     return std::abs(later - earlier) <= ALIKE * later;
 }
 
-double
-QueueingMs(const RequestList& requests)
-{
-    double most = 0;
-    for (const auto& own : GroupedBy(requests, &RequestRecord::member))
-    {
-        most = std::max(most, MeanLatencyMs(own) - LatencyMs(std::ranges::min(own, {}, LatencyMs)));
-    }
-    return most;
-}
-
-bool
-HasLevelledOff(const RequestList& requests)
-{
-    // A longer queue changes more slowly. This corresponds to the 40 times the p90 that confirm a capacity.
-    constexpr double TIMES_THE_QUEUEING = 60;
-    return requests.empty() || (HasSettled(requests) &&
-                                Milliseconds(requests.back()->start - requests.front()->start) >=
-                                    TIMES_THE_QUEUEING * QueueingMs(requests));
-}
-
 std::optional<Duration>
 DatabaseFullAt(const std::vector<RequestRecord>& requests)
 {

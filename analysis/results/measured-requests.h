@@ -44,12 +44,6 @@ double MeanLatencyMs(std::span<const RequestRecord* const> requests);
 /// Whether the two halves of these requests have about the same mean latency.
 bool HasSettled(const RequestList& requests);
 
-/// By how much the mean latency exceeds the lowest, at the member where that is most.
-double QueueingMs(const RequestList& requests);
-
-/// Whether latency has settled, and for so long that this is more than a pause in its rise.
-bool HasLevelledOff(const RequestList& requests);
-
 /// When etcd first rejected a request because the database had reached its quota.
 std::optional<Duration> DatabaseFullAt(const std::vector<RequestRecord>& requests);
 

@@ -2,29 +2,32 @@
 #include "analysis/results/run-length.h"
 
 #include "analysis/results/ending-early.h"
+#include "analysis/results/measured-requests.h"
 
 #include <algorithm>
 #include <cmath>
-#include <utility>
+#include <map>
 
 namespace etcdlab
 {
 namespace
 {
 
-// The limits keep a run below about a minute of CPU time.
+// The limits keep a stage below about half a minute of CPU time.
 constexpr double MOST_OF_ALL = 200'000;
-constexpr double MOST_VALUE_BYTES = 200e6;
-constexpr double MOST_SECONDS = 3600;
-constexpr unsigned MOST_ATTEMPTS = 8;
+constexpr double MOST_BYTES_IN_PACKETS = 400e6;
+constexpr double MOST_BYTES_IN_MESSAGES = 20e9;
 
-/// Estimates of what is missing scatter. With this margin the next attempt usually suffices.
-constexpr double MARGIN = 1.3;
-
-/// Clients leave their warm-up at different times. They are measured together if the run is longer.
+/// A load is light if each API server has at most so many requests queued on average.
+constexpr double MOST_QUEUED = 2;
+/// The latencies that a stretch of the warm-up lasts at least. A longer queue changes more slowly.
+constexpr double LATENCIES_OF_WARM_UP = 15;
+/// The last requests may still widen an interval, so it must be a little narrower than is asked.
+constexpr double RESERVE = 1.2;
+/// In a closed loop, clients leave their warm-up at different times. They are measured together if the run is longer.
 constexpr double TIMES_THE_WARMUP = 3;
 
-/// A cluster whose requests fail has no steady state to wait for.
+/// A cluster whose requests fail has no precise latency to wait for.
 bool
 HasFailures(const RunResult& result)
 {
@@ -36,104 +39,80 @@ HasFailures(const RunResult& result)
 
 } // namespace
 
-RunLength::RunLength(const Scenario& scenario)
-    : m_attempt(scenario),
-      m_automatic(scenario.HasSteadyState() ? scenario.AutomaticLengths() : AutomaticConfig())
+double
+MostRequestsOfStage(const Scenario& scenario)
 {
+    const double bytes =
+        scenario.transport == "message" ? MOST_BYTES_IN_MESSAGES : MOST_BYTES_IN_PACKETS;
+    return std::min(MOST_OF_ALL,
+                    bytes / static_cast<double>(scenario.workload.valueSize.bytes + 1));
 }
 
 std::uint64_t
-RunLength::WholeRounds(double requests) const
+InWholeRounds(const Scenario& scenario, double requests)
 {
-    const auto round = RequestsInRound(m_attempt) * m_attempt.workload.burst;
+    const auto round = RequestsInRound(scenario) * scenario.workload.burst;
     return static_cast<std::uint64_t>(std::ceil(requests / static_cast<double>(round))) * round;
 }
 
-double
-RunLength::MostRequests(const SteadyState& state) const
+bool
+IsLightLoad(const Scenario& scenario, std::span<const SentRequest> requests, Window soFar)
 {
-    const auto bytes =
-        static_cast<double>(std::max<std::uint64_t>(1, m_attempt.workload.valueSize.bytes));
-    return std::min({MOST_OF_ALL, MOST_VALUE_BYTES / bytes, MOST_SECONDS * state.throughput}) /
-           static_cast<double>(m_attempt.ClientNodes().size());
+    std::map<std::size_t, Duration> unloaded; // by queue
+    std::size_t ended = 0;
+    for (const auto& request : requests)
+    {
+        if (request.time.end <= soFar.end)
+        {
+            auto& least = unloaded.try_emplace(request.queue, Duration::max()).first->second;
+            least = std::min(least, request.time.Length());
+            ++ended;
+        }
+    }
+    if (4 * ended <= 3 * requests.size()) // The first ones alone do not show a queue.
+    {
+        return false;
+    }
+    Duration queueing{0};
+    for (const auto& request : requests)
+    {
+        queueing += request.time.end <= soFar.end
+                        ? request.time.Length() - unloaded.at(request.queue)
+                        : Duration{0};
+    }
+    return queueing <= MOST_QUEUED * std::ssize(scenario.ClientNodes()) * soFar.Length();
 }
 
 bool
-RunLength::Extend(const SteadyState& state, const RunResult& result)
+HasSteadyLatency(std::span<const SentRequest> requests, Window stretch)
 {
-    // A backlog may be that of the start-up, so overload must show in two attempts.
-    const bool again = std::exchange(m_wasOverloaded, state.overload.has_value());
-    if (m_automatic == AutomaticConfig() || ++m_attempts >= MOST_ATTEMPTS ||
-        state.throughput == 0 || HasFailures(result) ||
-        (state.overload && (again || state.overload->hopeless)))
-    {
-        return false;
-    }
-    auto& workload = m_attempt.workload;
-    const auto& until = result.facts.until;
-    const auto measured = static_cast<double>(until ? until->requests : workload.count);
-    const auto warmup = static_cast<double>(workload.warmup);
-    const bool unsteady = state.overload || state.drift != 0;
-    const double factor = std::max({until ? state.ofUntil.Factor() : state.widest.Factor(),
-                                    state.turnoverFactor,
-                                    state.unsampledFactor,
-                                    until ? 0 : TIMES_THE_WARMUP * warmup / measured,
-                                    state.overload ? 6.0 : 0.0,
-                                    unsteady || state.transient > 0 ? 2.0 : 0.0});
-    const double most = MostRequests(state);
-    const bool canGrow =
-        m_automatic.count || (until && until->met && until->requests < workload.count);
-
-    double longer = 0;
-    if (m_automatic.warmup && state.transient > 0 && !state.overload &&
-        (state.drift <= 0 || state.inSlowStart))
-    {
-        longer = warmup + MARGIN * static_cast<double>(state.transient);
-    }
-    else if (m_automatic.warmup && !canGrow && state.inSlowStart &&
-             (unsteady || state.turnoverFactor > 1))
-    {
-        longer = std::max(4 * warmup,
-                          workload.duration > Duration{0}
-                              ? 0
-                              : measured); // the run may be too short to show its transient
-    }
-    if (longer > 0 && longer < most / 2)
-    {
-        workload.warmup = WholeRounds(longer);
-        return true;
-    }
-    const double wanted = measured * std::clamp(MARGIN * factor, 2.0, 8.0);
-    if (!canGrow || factor <= 1 || (!until && most - warmup < MARGIN * measured))
-    {
-        return false;
-    }
-    if (until)
-    {
-        m_attempt.until->atLeast = WholeRounds(wanted);
-    }
-    else
-    {
-        workload.count = WholeRounds(std::min(wanted, most - warmup));
-    }
-    return true;
+    const auto meanIn = [requests](Window time) { return MeanLatencyMs(requests, time); };
+    const double mean = meanIn(stretch);
+    return mean > 0 && Milliseconds(stretch.Length()) >= LATENCIES_OF_WARM_UP * mean &&
+           HalvesAreAlike(stretch, 2 * MEAN_WITHIN, meanIn);
 }
 
-Scenario
-WithLengthsOf(Scenario scenario, const Summary& run)
+double
+MissingFactor(const Scenario& scenario, const RunResult& soFar)
 {
-    if (scenario.HasSteadyState() && scenario.AutomaticLengths() != AutomaticConfig())
+    if (MeasuredRequests(soFar.requests).empty())
     {
-        const auto clients = scenario.ClientNodes().size();
-        scenario.workload.warmup = run.warmup / clients;
-        if (scenario.workload.duration == Duration{0})
-        {
-            scenario.workload.count = (run.ok + run.failed) / clients;
-            scenario.until.reset();
-        }
-        scenario.automatic.reset();
+        return 2;
     }
-    return scenario;
+    const auto state = AnalyzeWithOverload(scenario, soFar, std::nullopt);
+    if (state.throughput == 0 || HasFailures(soFar))
+    {
+        return state.unsampledFactor;
+    }
+    const auto& load = scenario.workload;
+    const bool areApart = load.rate == 0 && scenario.ClientNodes().size() > 1 && !scenario.until;
+    return std::max({RESERVE * (scenario.until ? state.ofUntil : state.widest).Factor(),
+                     state.turnoverFactor,
+                     state.unsampledFactor,
+                     areApart ? TIMES_THE_WARMUP * static_cast<double>(load.warmup) /
+                                    static_cast<double>(load.count)
+                              : 0,
+                     state.drift != 0 || state.transient > 0 ? 2.0 : 0.0});
 }
 
 } // namespace etcdlab

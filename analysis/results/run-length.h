@@ -1,47 +1,32 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Chooses the warm-up and the length of a run, where the scenario leaves them open.
+// Decides whether the warm-up or the measurement of a run must go on, where the scenario leaves that open.
+//
+// A warm-up is over at once if hardly any request has had to queue. Otherwise it lasts until its second half
+// has a steady backlog and a steady latency. A measurement lasts until its confidence intervals are narrow
+// enough, and until it has met the rarest event that the scenario describes (steady-state.h).
 #pragma once
 
+#include "analysis/results/backlog.h"
 #include "analysis/results/steady-state.h"
-#include "analysis/results/summary.h"
-
-#include <optional>
 
 namespace etcdlab
 {
 
-/**
- * A run is simulated again from its beginning, with a longer warm-up or more requests, until its
- * statistics are stable. So the result is exactly that of a scenario which gives these lengths.
- *
- * All API servers together make at most 200,000 requests or 200 MB of values, for at most one
- * simulated hour.
- */
-class RunLength
-{
-  public:
-    explicit RunLength(const Scenario& scenario);
+/// The requests of all API servers at which a stage of a run ends in any case.
+double MostRequestsOfStage(const Scenario& scenario);
+/// Likewise, in simulated time.
+inline constexpr Duration LONGEST_STAGE = std::chrono::hours(1);
 
-    /// What to simulate next.
-    const Scenario& Attempt() const
-    {
-        return m_attempt;
-    }
+/// The requests of each API server that follow so many, rounded up to whole rounds and bursts.
+std::uint64_t InWholeRounds(const Scenario& scenario, double requests);
 
-    /// Take the result of the attempt. @return whether there is another one
-    bool Extend(const SteadyState& state, const RunResult& result);
+/// Whether hardly any request has waited for another. @param soFar since the first request
+bool IsLightLoad(const Scenario& scenario, std::span<const SentRequest> requests, Window soFar);
 
-  private:
-    std::uint64_t WholeRounds(double requests) const;
-    double MostRequests(const SteadyState& state) const;
+bool HasSteadyLatency(std::span<const SentRequest> requests, Window stretch);
 
-    Scenario m_attempt;
-    AutomaticConfig m_automatic;
-    unsigned m_attempts = 0;
-    bool m_wasOverloaded = false;
-};
-
-/// The scenario with the lengths that a run of it chose, which then needs only one attempt.
-Scenario WithLengthsOf(Scenario scenario, const Summary& run);
+/// How many times as long a measurement must be; at most 1 if it is long enough.
+/// @param scenario with the lengths so far  @param soFar with the requests that have ended
+double MissingFactor(const Scenario& scenario, const RunResult& soFar);
 
 } // namespace etcdlab

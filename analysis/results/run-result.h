@@ -208,6 +208,7 @@ struct RunFacts
     std::optional<Conditions> conditions = {};
     bool hadControlRun = false;            //!< Whether `bottleneck` is that of a control run.
     std::optional<Settling> settling = {}; //!< Only if the run went on until it had settled.
+    std::optional<HealthyHarm> withoutFaults = {}; //!< If a control run found any.
     bool operator==(const RunFacts&) const = default;
 };
 

@@ -30,8 +30,6 @@ constexpr double WIDER = 2;
 constexpr double FLATTEST_TAIL = 0.1;
 /// Requests in flight depend on each other. A run replaces them at least so often.
 constexpr double TURNOVERS = 20;
-/// Slow start doubles a window in each RTT, and the backlog that it leaves takes about as long again.
-constexpr int SLOW_START_RTTS = 30;
 /// An event that is expected three times happens in 95 % of the runs.
 constexpr double ENOUGH_EVENTS = 3;
 
@@ -171,10 +169,6 @@ class Analysis
                     std::max(m_state.turnoverFactor, TURNOVERS * inFlight / std::max(1.0, count));
             }
         }
-        const auto& all = m_result.requests;
-        m_state.inSlowStart =
-            m_state.turnoverFactor > 0 &&
-            ArrivalWindow(all).start - all.front().start < SLOW_START_RTTS * UnloadedLatency(all);
         FindUnsampled(series.Mean(), within);
     }
 
@@ -428,22 +422,6 @@ AnalyzeWithOverload(const Scenario& scenario,
                     const std::optional<Overload>& overload)
 {
     return Analysis(scenario, result).Result(overload);
-}
-
-SteadyState
-AnalyzeRampUp(const Scenario& scenario, const RunResult& result, const RunResult& control)
-{
-    auto state = AnalyzeWithOverload(scenario, result, std::nullopt);
-    const auto requests = MeasuredRequests(control.requests);
-    const double later = MeanLatencyMs(std::span(requests).last(requests.size() / 2));
-    const auto healthy = RequestsByPhase(result)[HEALTHY_PHASE][PHASE_ALL];
-    const double own = MeanLatencyMs(healthy.empty() ? MeasuredRequests(result.requests) : healthy);
-    if (own > 0 && later > (1 + MEAN_WITHIN) * own)
-    {
-        state.drift = later / own - 1;
-        state.laterLatencyMs = later;
-    }
-    return state;
 }
 
 } // namespace etcdlab

@@ -43,16 +43,12 @@ struct SteadyState
     double drift = 0;            //!< The change of latency during the run, as a share of its mean.
     /// How many times as long the run must be to replace the requests in flight often enough.
     double turnoverFactor = 0;
-    /// Whether the measured load began while TCP may still have been in slow start.
-    bool inSlowStart = false;
     /// A rare event that the scenario describes, that would change the result, and that the run
     /// was too short to meet: "slow fsyncs of e1". Empty if there is none.
     std::string unsampled = {};
     double unsampledFactor = 0; //!< How many times as long the run must be for that.
     /// Whether the database reached its quota, which ends any steady state.
     bool filledDatabase = false;
-    /// If a control run showed that latency was still rising: its mean in the second half of that.
-    std::optional<double> laterLatencyMs = {};
 };
 
 /// @param result with its requests, members, outcomes and utilization
@@ -62,11 +58,5 @@ SteadyState AnalyzeSteadyState(const Scenario& scenario, const RunResult& result
 SteadyState AnalyzeWithOverload(const Scenario& scenario,
                                 const RunResult& result,
                                 const std::optional<Overload>& overload);
-
-/// The same if a control run has shown that the run is not overloaded. The latency to which that run
-/// rises also shows whether this one ended, or met its first fault, too early.
-SteadyState AnalyzeRampUp(const Scenario& scenario,
-                          const RunResult& result,
-                          const RunResult& control);
 
 } // namespace etcdlab

@@ -194,6 +194,7 @@ void Describe(SummaryVisitor& v, Outcomes& o);
 void Describe(SummaryVisitor& v, Window& w);
 void Describe(SummaryVisitor& v, Timelines& t, Duration harmEnd);
 void Describe(SummaryVisitor& v, Settling& s);
+void Describe(SummaryVisitor& v, HealthyHarm& h);
 void Describe(SummaryVisitor& v, Conditions& c);
 void Describe(SummaryVisitor& v, ClientView& c);
 

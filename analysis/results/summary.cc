@@ -455,6 +455,8 @@ Describe(SummaryVisitor& v, Summary& s)
              "",
              "present if the run went on [until it had settled](results.md#the-length-of-a-run)"},
             f.settling);
+    v.Field({"without_faults", "", "the harm in a control run without the faults, if that had any"},
+            f.withoutFaults);
     v.Group({"timelines", "", "the [availability](results.md#availability)"},
             OnlyIf(f.timelines.has_value()),
             [&] {

@@ -61,17 +61,6 @@ ObstacleWarning(const Scenario& scenario, const SteadyState& state, const RunRes
                            "bottleneck is " +
                            BottleneckTextOf(facts)};
     }
-    if (state.laterLatencyMs)
-    {
-        const auto mean = ThreeDigits(*state.laterLatencyMs) + " ms";
-        return Warning{"drift",
-                       result.facts.faults.empty()
-                           ? "latency was still rising, and its mean reached " + mean +
-                                 " in a longer control run; raise workload.duration"
-                           : "the first fault came before the steady state, in which a control run "
-                             "has a mean latency of " +
-                                 mean + " over all requests; raise workload.warmup"};
-    }
     if (state.turnoverFactor > 1)
     {
         return Warning{
@@ -382,8 +371,7 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     result.throughput = state.throughput;
     facts.intervals = state.intervals;
     facts.conditions = ConditionsOf(scenario);
-    if (!scenario.kubernetes && scenario.workload.type.name != "replay" &&
-        scenario.workload.rate > 0)
+    if (scenario.HasOpenLoop())
     {
         facts.offeredPerSecond = SixDecimals(scenario.workload.rate *
                                              static_cast<double>(scenario.ClientNodes().size()));
@@ -405,10 +393,8 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     }
     if (state.overload && state.filledDatabase)
     {
-        facts.warnings.push_back({"overloaded",
-                                  facts.hadControlRun
-                                      ? "the cluster cannot keep up even without a database quota"
-                                      : "a backlog grew before the database was full"});
+        facts.warnings.push_back(
+            {"overloaded", "the cluster did not keep up even before its database was full"});
     }
     const auto obstacle = ObstacleWarning(scenario, state, result);
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state),

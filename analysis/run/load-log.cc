@@ -28,12 +28,14 @@ LoadLog::LoadLog(World& world, const TimelineObserver& timelines)
       m_deadline(world.GetScenario().deadline.value_or(DEFAULT_DEADLINE))
 {
     world.OnRequestBegun([this, nodes = world.GetScenario().ClientNodes()](const auto& record) {
-        if (m_world.GetLoadBegin())
+        if (m_isOpen)
         {
             const auto own = std::ranges::find(nodes, record.client) - nodes.begin();
             const auto sender = record.movedFrom < 0 ? own : record.movedFrom;
             m_waiting[record.call] = m_requests.size();
-            m_requests.push_back({{Now(), Duration::max()}, static_cast<std::uint32_t>(sender)});
+            m_requests.push_back({.time = {Now(), Duration::max()},
+                                  .sender = static_cast<std::uint32_t>(sender),
+                                  .metOutage = IsCutOff(record.client, Now())});
         }
     });
     world.OnRequestEnded(
@@ -49,13 +51,16 @@ LoadLog::TakeEnd(const RequestRecord& record)
         return;
     }
     auto& request = m_requests[waiting.mapped()];
+    request = OutlineOf(record, request.sender);
     request.time.end = Now();
-    request.succeeded = Succeeded(&record);
-    request.metOutage = m_timelines.ShareAt(record.client, record.start) < 1 ||
-                        m_timelines.ShareAt(record.client, Now()) < 1;
-    request.queue =
-        m_queues.try_emplace({record.client, record.member, IsWrite(record)}, m_queues.size())
-            .first->second;
+    request.metOutage = IsCutOff(record.client, record.start) || IsCutOff(record.client, Now());
+}
+
+/// Without a fault, an outage may be the effect of an overload.
+bool
+LoadLog::IsCutOff(const std::string& apiServer, Duration time) const
+{
+    return !m_world.GetFaultLog().empty() && m_timelines.ShareAt(apiServer, time) < 1;
 }
 
 void
@@ -85,6 +90,7 @@ LoadLog::Update()
                               {.time = {probe.start, probe.end},
                                .queue = reached,
                                .succeeded = ProbeSucceeded(probe) && share > 0,
+                               .isShed = !ProbeSucceeded(probe),
                                .metOutage = share < 1});
         }
     }
@@ -122,20 +128,19 @@ LoadLog::HasBadRequest(Window time) const
                                [this](const auto& request) { return request.IsBad(m_deadline); });
 }
 
-double
-LoadLog::MeanLatencyMs(Window time) const
+Trend
+LoadLog::TrendIn(Window stretch) const
 {
-    double sum = 0;
-    double count = 0;
-    for (const auto& request : SentIn(time))
+    const auto& scenario = m_world.GetScenario();
+    std::vector<SentRequest> events;
+    for (const auto& [client, watcher, applied, arrived] : m_world.GetWatchDeliveries())
     {
-        if (request.succeeded)
-        {
-            sum += Milliseconds(request.time.Length());
-            ++count;
-        }
+        events.push_back({.time = {applied, arrived},
+                          .queue = client * scenario.workload.watchers + watcher,
+                          .succeeded = true});
     }
-    return count > 0 ? sum / count : 0;
+    return std::max(TrendOfBacklog(scenario, m_requests, stretch),
+                    TrendOfBacklog(scenario, events, stretch));
 }
 
 } // namespace etcdlab

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Keeps the outline of every request since the load began, whether it is measured or not.
+// Keeps the outline of every request since the warm-up began, whether it is measured or not.
 #pragma once
 
-#include "analysis/results/sent-requests.h"
+#include "analysis/results/backlog.h"
 #include "analysis/run/timeline-observer.h"
 
 #include <map>
-#include <tuple>
 #include <unordered_map>
 #include <vector>
 
@@ -40,11 +39,18 @@ class LoadLog
     /// Whether a request that was sent in this time is bad.
     bool HasBadRequest(Window time) const;
 
-    /// Of the requests that were sent in this time and succeeded, or 0 if there are none.
-    double MeanLatencyMs(Window time) const;
+    /// Of the requests and the watch events.
+    Trend TrendIn(Window stretch) const;
+
+    /// Log no further requests.
+    void Close()
+    {
+        m_isOpen = false;
+    }
 
   private:
     void TakeEnd(const RequestRecord& record);
+    bool IsCutOff(const std::string& apiServer, Duration time) const;
     std::span<const SentRequest> SentIn(Window time) const;
 
     const World& m_world;
@@ -52,8 +58,7 @@ class LoadLog
     Duration m_deadline;
     std::vector<SentRequest> m_requests;
     std::unordered_map<const void*, std::size_t> m_waiting; //!< Their places, by call.
-    /// By API server, member, and whether it writes.
-    std::map<std::tuple<std::string, std::string, bool>, std::uint32_t> m_queues;
+    bool m_isOpen = true;
     std::map<std::size_t, std::size_t> m_taken; //!< How much of each API server's log it has seen.
 };
 

@@ -20,9 +20,7 @@ constexpr Duration MARKED_DOWN_AFTER = std::chrono::seconds(6);
 bool
 LoadRouter::AppliesTo(const Scenario& scenario)
 {
-    const auto& load = scenario.workload;
-    return scenario.HasScheduledEvents() && !scenario.kubernetes && load.type.name != "replay" &&
-           load.rate > 0 && !load.tied;
+    return scenario.HasScheduledEvents() && scenario.HasOpenLoop() && !scenario.workload.tied;
 }
 
 LoadRouter::LoadRouter(World& world, const TimelineObserver& timelines)

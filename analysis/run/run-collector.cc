@@ -239,7 +239,8 @@ RunCollector::RunCollector(World& world, Options options)
     if (options.isControlled)
     {
         m_timelines = std::make_shared<TimelineObserver>(world);
-        m_controller = std::make_shared<RunController>(world, *m_timelines, m_catchUp.get());
+        m_controller = std::make_shared<RunController>(
+            world, *m_timelines, m_catchUp.get(), options.isOverloaded);
         if (LoadRouter::AppliesTo(scenario))
         {
             m_router = std::make_shared<LoadRouter>(world, *m_timelines);
@@ -302,7 +303,7 @@ RunCollector::Collect(RunResult& result)
     {
         m_catchUp->Finish(result.facts);
     }
-    AddOutages(scenario, result);
+    AddOutages(m_controller ? m_controller->GetScenario() : scenario, result);
 }
 
 void
@@ -311,8 +312,10 @@ RunCollector::CollectSettled(RunResult& result)
     const auto& scenario = m_world.GetScenario();
     auto& facts = result.facts;
     m_controller->Finish();
-    facts.settling = m_controller->GetSettling();
-    if (m_controller->IsUnsettled())
+    facts.until = m_controller->GetUntil();
+    const auto* settler = m_controller->GetSettler();
+    facts.settling = settler != nullptr ? settler->GetSettling() : std::nullopt;
+    if (settler != nullptr && settler->IsUnsettled())
     {
         facts.warnings.push_back(UnsettledWarning(
             "the run reached its limit of requests before it had settled", "lower the load"));
@@ -328,9 +331,9 @@ RunCollector::CollectSettled(RunResult& result)
         facts.outcomes->failover = LongestFailover(
             reigns, {result.requests.front().start, std::min(end, HarmEnd(facts.settling))});
     }
-    if (const auto* load = m_controller->GetLoad())
+    if (settler != nullptr)
     {
-        facts.clients = ViewOfClients(scenario, facts, load->Requests());
+        facts.clients = ViewOfClients(scenario, facts, m_controller->GetLoad().Requests());
     }
     if (result.kubernetes)
     {

@@ -30,6 +30,7 @@ class RunCollector
         bool judges = false;  //!< Whether to record the clients' history for Judge.
         /// Whether a RunController decides when the run ends. Only such a run has timelines.
         bool isControlled = false;
+        bool isOverloaded = false; //!< See RunController.
     };
 
     RunCollector(World& world, Options options);
@@ -43,6 +44,12 @@ class RunCollector
 
     /// Add the verdict to a result of Collect, if Options::judges. @throws Violation
     void Judge(RunResult& result) const;
+
+    /// Only if Options::isControlled.
+    const RunController& GetController() const
+    {
+        return *m_controller;
+    }
 
   private:
     void CollectSettled(RunResult& result);

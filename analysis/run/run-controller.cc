@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/run-controller.h"
 
-#include "helper/kubernetes-helper.h"
-#include "model/client/kv-client.h"
+#include "analysis/results/measured-requests.h"
+#include "analysis/results/run-length.h"
+#include "analysis/run/run-collector.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace etcdlab
 {
@@ -14,318 +14,265 @@ namespace etcdlab
 namespace
 {
 
-constexpr Duration LOOK_INTERVAL = std::chrono::seconds(1);
-/// The horizons after its last progress at which a run ends that keeps changing.
-constexpr int MOST_HORIZONS = 5;
-/// The share of the bad requests is steady if it differs by less than this between the halves of a stretch.
-/// Their common mean is then within 5 % of the later one.
-constexpr double SHARES_ALIKE = 0.1;
-/// Likewise for latency. Half of it is the smallest difference that matters in a comparison.
-constexpr double LATENCIES_ALIKE = 0.04;
-/// The requests after the last scheduled event at which a run gives up: about 1 GB of memory.
-constexpr std::uint64_t MOST_SETTLING_REQUESTS = 1'000'000;
-
-bool
-HalvesAreAlike(Window stretch, double within, const std::function<double(Window)>& valueIn)
-{
-    const auto middle = stretch.start + stretch.Length() / 2;
-    const double earlier = valueIn({stretch.start, middle});
-    const double later = valueIn({middle, stretch.end});
-    return std::abs(later - earlier) <= within * later;
-}
-
-bool
-LosesPackets(const Scenario& scenario, const FaultLog& faults)
-{
-    const auto isLossy = [](const auto& link) { return link.second.loss.value > 0; };
-    const auto changesLinks = [](const FaultRecord& fault) {
-        return !fault.end && HasEffect(fault.type, {FaultEffect::CHANGES_LINKS});
-    };
-    return std::ranges::any_of(scenario.AllLinks(), isLossy) ||
-           std::ranges::any_of(faults, changesLinks);
-}
+/// A backlog is looked at again after so many times as long, which is before it can double.
+constexpr double BETWEEN_LOOKS = 1.25;
+/// A measurement grows by a factor within these, so that few looks can favour an interval that is narrow by chance.
+constexpr double LEAST_GROWTH = 2;
+constexpr double MOST_GROWTH = 8;
+/// On a disk that is busy for this share of the time, batches can keep their size for half a minute, and
+/// then settle at another one.
+constexpr double BUSY_DISK = 0.5;
+constexpr Duration WARM_UP_OF_BUSY_DISK = std::chrono::minutes(1);
+constexpr Duration FINISH_STEP = std::chrono::milliseconds(100);
 
 } // namespace
 
 RunController::RunController(World& world,
                              const TimelineObserver& timelines,
-                             const CatchUpMonitor* catchUp)
+                             const CatchUpMonitor* catchUp,
+                             bool isOverloaded)
     : m_world(world),
-      m_scenario(world.GetScenario()),
       m_timelines(timelines),
-      m_catchUp(catchUp),
-      m_stalls(world, [this] { return IsDone(); })
+      m_scenario(world.GetScenario()),
+      m_automatic(m_scenario.AutomaticLengths()),
+      m_load(world, timelines),
+      m_stalls(world, [this] { return m_settler ? m_settler->IsDone() : !m_watchesBacklog; }),
+      m_trend(isOverloaded ? Trend::OVERLOADED : Trend::STEADY)
 {
-    if (!m_scenario.HasScheduledEvents() && !m_scenario.kubernetes)
+    if (m_scenario.HasScheduledEvents() || m_scenario.kubernetes)
     {
+        m_settler.emplace(world, m_load, timelines, catchUp);
+    }
+    if (m_scenario.until && !m_scenario.HasFaults()) // A study may have added faults.
+    {
+        m_until.emplace(world, [this](std::uint64_t measured) {
+            const auto needed = m_scenario.automatic ? NeededCount(measured) : measured;
+            if (needed == measured)
+            {
+                EndMeasurement();
+            }
+            return needed;
+        });
+    }
+    world.OnBegin([this] {
+        for (const auto& client : m_world.GetClients())
+        {
+            client->OnStageEnd([this](KvClient::Stage stage) {
+                stage == KvClient::Stage::WARM_UP ? EndWarmUp() : EndMeasurement();
+            });
+        }
+    });
+}
+
+void
+RunController::Extend(KvClient::Stage stage, std::uint64_t requests)
+{
+    auto& load = m_scenario.workload;
+    (stage == KvClient::Stage::WARM_UP ? load.warmup : load.count) = requests;
+    for (const auto& client : m_world.GetClients())
+    {
+        client->Extend(stage, requests);
+    }
+    for (const auto& member : m_world.GetMembers())
+    {
+        member->AllowBeyondQuota(std::nullopt);
+    }
+}
+
+void
+RunController::EndWarmUp()
+{
+    const auto& members = m_world.GetMembers();
+    if (m_automatic.warmup && !IsWarmedUp())
+    {
+        for (auto i = m_bytesBefore.size(); i < members.size(); ++i)
+        {
+            m_bytesBefore.push_back(members[i]->GetStore().FileBytes());
+        }
+        const auto longer = BETWEEN_LOOKS * static_cast<double>(m_scenario.workload.warmup);
+        Extend(KvClient::Stage::WARM_UP, InWholeRounds(m_scenario, longer));
         return;
     }
-    m_load.emplace(world, timelines);
-    world.OnBegin([this] { Begin(); });
-    world.OnFault([this](const auto&) { m_lastFault = Now(); });
-    world.OnLoad([this] {
-        m_lastProgress = Now() + m_scenario.LastScheduledEvent();
-        m_timer.Set(Now() + LOOK_INTERVAL);
-    });
-}
-
-void
-RunController::Begin()
-{
-    m_isMeasuringOn = m_scenario.AutomaticLengths().count;
-    if (m_isMeasuringOn && m_scenario.kubernetes)
+    if (IsOverloaded() && !m_bytesBefore.empty())
     {
-        m_endKubernetes = m_world.GetKubernetes()->HoldOpen();
+        throw OverloadedWarmUp{FromEmptyQueues()};
     }
-    for (const auto& client : m_world.GetClients())
+    m_automatic.warmup = false;
+    for (std::size_t i = 0; i < m_bytesBefore.size(); ++i)
     {
-        client->SetFurtherLoad(true);
-        if (m_isMeasuringOn)
-        {
-            client->MeasureOpenEnded(m_scenario.automatic->window ? 1 : m_scenario.workload.count);
-        }
+        members[i]->AllowBeyondQuota(members[i]->GetStore().FileBytes() - m_bytesBefore[i]);
     }
-}
-
-void
-RunController::Look()
-{
-    m_load->Update();
-    if (IsUsersLoadOver()) // What the controller adds must not fill the database.
+    m_bytesBefore.clear();
+    if (!m_settler && !m_scenario.HasOpenLoop())
     {
-        for (const auto& member : m_world.GetMembers())
-        {
-            member->SuspendQuota();
-        }
+        m_load.Close();
     }
-    if (MustSettle())
-    {
-        NoteChanges();
-        if (m_settling && HasChangedSinceSettling())
-        {
-            m_settling.reset();
-            m_lastProgress = m_lastChange = std::max(m_lastChange, Now());
-        }
-        if (!m_settling)
-        {
-            m_settling = TrySettling();
-        }
-    }
-    if (m_isMeasuringOn && IsDone() && HasMeasuredEnough())
-    {
-        EndMeasurement();
-    }
-    for (const auto& client : m_world.GetClients())
-    {
-        client->SetFurtherLoad(!IsDone());
-    }
-    m_timer.Set(Now() + LOOK_INTERVAL);
-}
-
-void
-RunController::NoteChanges()
-{
-    if (Now() <= m_world.GetLoadBegin().value() + m_scenario.LastScheduledEvent())
-    {
-        m_requestsAtLastEvent = RequestsSoFar();
-    }
-    m_settlingRequests = RequestsSoFar() - m_requestsAtLastEvent;
-    const auto ofCatchUp = m_catchUp != nullptr ? m_catchUp->LastProgress() : Duration{0};
-    m_lastProgress = std::max({m_lastProgress, m_lastFault, ofCatchUp});
-    if (m_scenario.kubernetes)
-    {
-        NoteKubernetes();
-    }
-    m_lastChange = std::max({m_lastChange, m_lastProgress, m_timelines.LastChange()});
-    if (const auto& faults = m_world.GetFaultLog(); !faults.empty())
-    {
-        m_timers.failingFor =
-            std::max(m_lastFault, m_timelines.LastChange()) - faults.front().start;
-    }
-    m_timers.losesPackets = LosesPackets(m_scenario, m_world.GetFaultLog());
-    m_timers.hasDeadConnection = m_timelines.MayRecover();
-}
-
-void
-RunController::NoteKubernetes()
-{
-    const auto& cluster = *m_world.GetKubernetes()->GetCluster();
-    const auto history = cluster.History();
-    for (const auto& term : history.leaseTerms)
-    {
-        const auto last = term.end.value_or(term.working.value_or(term.acquired));
-        m_lastChange = std::max(m_lastChange, last);
-    }
-    std::uint64_t notReady = 0;
-    for (const auto& outage : history.notReady)
-    {
-        m_lastChange = std::max(m_lastChange, outage.end.value_or(outage.start));
-        notReady += outage.end ? 0 : 1;
-    }
-    for (const auto& eviction : history.evictions)
-    {
-        m_lastProgress = std::max(m_lastProgress, eviction.time);
-    }
-    if (const auto& phases = cluster.Phases().Rows(); !phases.empty())
-    {
-        m_lastChange = std::max(m_lastChange, phases.back().time);
-    }
-    m_timers.workersToEvict = history.strandedPods > 0 ? notReady : 0;
-    m_timers.isThrottled = !history.throttledZones.empty();
-}
-
-/// Kubernetes reacts for minutes to an outage, even if no event has caused it.
-bool
-RunController::MustSettle() const
-{
-    return m_scenario.HasScheduledEvents() ||
-           (m_scenario.kubernetes && m_timelines.LastChange() > Duration{0});
 }
 
 bool
-RunController::IsDone() const
+RunController::IsWarmedUp()
 {
-    return !IsUnsettled() || m_settlingRequests > MOST_SETTLING_REQUESTS;
-}
-
-std::uint64_t
-RunController::RequestsSoFar() const
-{
-    const auto* kubernetes = m_world.GetKubernetes();
-    return kubernetes != nullptr ? kubernetes->RequestsEnded() : m_load->Requests().size();
-}
-
-bool
-RunController::HasChangedSinceSettling() const
-{
-    const auto& [lastHorizon, keepsChanging, isOverloaded] = m_settling.value();
-    if (keepsChanging)
-    {
-        return m_lastProgress > lastHorizon.start;
-    }
-    const auto known = m_load->KnownUntil();
-    return m_lastChange > lastHorizon.start ||
-           (m_load->HasBadRequest({known - LOOK_INTERVAL, known}) &&
-            !m_load->HasBadRequest(lastHorizon));
-}
-
-std::optional<Settling>
-RunController::TrySettling() const
-{
-    const auto horizon = Horizon(m_scenario, m_timers);
-    const auto end = m_load->KnownUntil();
-    const bool isOverdue = end >= m_lastProgress + MOST_HORIZONS * horizon;
-    const bool isQuiet = end >= m_lastChange + horizon;
-    if (!isQuiet && !isOverdue)
-    {
-        return std::nullopt;
-    }
-    Window stretch{end - horizon, end};
-    if (!isQuiet || !IsBadShareSteady(stretch))
-    {
-        if (!isOverdue)
-        {
-            return std::nullopt;
-        }
-        stretch.start = end - (MOST_HORIZONS - 1) * horizon;
-    }
-    // A closed loop has no backlog.
-    const bool isOpen = m_scenario.kubernetes || m_scenario.workload.rate > 0;
-    const auto deadline = m_scenario.deadline.value_or(DEFAULT_DEADLINE);
-    const auto trend =
-        isOpen ? TrendOfBacklog(m_load->Requests(), stretch, deadline) : Trend::STEADY;
-    if (trend == Trend::CHANGING)
-    {
-        return std::nullopt;
-    }
-    return Settling{stretch, m_lastChange > stretch.start, trend == Trend::OVERLOADED};
-}
-
-bool
-RunController::IsBadShareSteady(Window stretch) const
-{
-    return HalvesAreAlike(stretch, SHARES_ALIKE, [this](Window half) {
-        return BadShare(m_scenario, m_load->Requests(), half);
-    });
-}
-
-/// The requests since the last change are the sample of the last phase's latency.
-bool
-RunController::HasMeasuredEnough() const
-{
-    if (!m_settling || m_settling->keepsChanging || m_settling->isOverloaded)
+    const auto& requests = m_load.Requests();
+    JudgeBacklog();
+    if (IsOverloaded() || IsAtLimit())
     {
         return true;
     }
-    const auto& load = m_scenario.workload;
-    const double seconds =
-        load.rate > 0 && !m_scenario.kubernetes ? static_cast<double>(load.count) / load.rate : 0;
-    const Window sample{m_lastChange, m_load->KnownUntil()};
-    if (sample.Length() <
-        m_scenario.automatic->window.value_or(Duration(std::llround(1e9 * seconds))))
+    if (m_trend == Trend::RISING || (HasBusyDisk() && SoFar().Length() < WARM_UP_OF_BUSY_DISK))
     {
         return false;
     }
-    return sample.Length() >= MOST_HORIZONS * m_settling->lastHorizon.Length() ||
-           HalvesAreAlike(sample, LATENCIES_ALIKE, [this](Window half) {
-               return m_load->MeanLatencyMs(half);
+    return IsLightLoad(m_scenario, requests, SoFar()) ||
+           (m_trend == Trend::STEADY && HasSteadyLatency(requests, SecondHalf(SoFar())) &&
+            (!m_scenario.HasOpenLoop() || SoFar().Length() >= 2 * ShortestStretch(m_scenario)));
+}
+
+/// An open count is that with which the backlog is half as long as now.
+Scenario
+RunController::FromEmptyQueues() const
+{
+    auto scenario = m_world.GetScenario();
+    scenario.automatic->warmup = false;
+    if (m_automatic.count && !m_settler)
+    {
+        scenario.workload.count =
+            InWholeRounds(scenario, static_cast<double>(m_scenario.workload.warmup) / 2);
+        scenario.automatic.reset();
+    }
+    return scenario;
+}
+
+bool
+RunController::HasBusyDisk() const
+{
+    return m_scenario.HasOpenLoop() &&
+           std::ranges::any_of(m_world.GetMembers(), [this](const auto& member) {
+               const auto bandwidth =
+                   static_cast<double>(member->GetConfig().disk.bandwidth.bitsPerSecond);
+               return bandwidth > 0 && member->HasStarted() &&
+                      8 * static_cast<double>(member->GetDisk().BytesWritten()) >
+                          BUSY_DISK * bandwidth * ToSeconds(SoFar().Length());
            });
 }
 
-/// It ends after whole seconds, so that a `duration` measures the same requests.
 void
 RunController::EndMeasurement()
 {
-    m_isMeasuringOn = false;
+    if (m_settler || m_hasMeasured)
+    {
+        return;
+    }
+    const auto count = m_scenario.workload.count;
+    JudgeBacklog();
+    if (const auto needed = m_automatic.count ? NeededCount(count) : count; needed > count)
+    {
+        Extend(KvClient::Stage::MEASURED, needed);
+        return;
+    }
+    m_hasMeasured = true;
+    WatchBacklog();
+}
+
+/// @return the requests that each API server must have measured. They are at least those so far
+std::uint64_t
+RunController::NeededCount(std::uint64_t measured)
+{
+    if (IsOverloaded())
+    {
+        return measured;
+    }
+    auto soFar = m_scenario;
+    soFar.workload.count = measured;
+    const auto seconds = ToSeconds(Now() - m_world.GetLoadBegin().value_or(Now()));
+    const auto window = ToSeconds(m_scenario.automatic->window.value_or(Duration{0}));
+    const double factor = std::max({MissingFactor(soFar, CollectSoFar(m_world)),
+                                    m_trend == Trend::STEADY ? 0 : LEAST_GROWTH,
+                                    window > seconds ? window / seconds : 0});
+    const auto now = static_cast<double>(measured);
+    const double most =
+        std::min(MostRequestsOfStage(m_scenario) / static_cast<double>(m_world.GetClients().size()),
+                 now * ToSeconds(LONGEST_STAGE) / seconds);
+    const double next = std::min(most, now * std::clamp(factor, LEAST_GROWTH, MOST_GROWTH));
+    return factor > 1 && next > BETWEEN_LOOKS * now ? InWholeRounds(m_scenario, next) : measured;
+}
+
+/// Keeps the load on while a backlog may or may not level off.
+void
+RunController::WatchBacklog()
+{
+    JudgeBacklog();
+    m_watchesBacklog = m_trend != Trend::STEADY && !IsOverloaded() && !IsAtLimit();
     for (const auto& client : m_world.GetClients())
     {
-        client->MeasureFor(Now() + LOOK_INTERVAL - m_world.GetLoadBegin().value());
+        client->SetFurtherLoad(m_watchesBacklog);
     }
-    if (m_endKubernetes)
+    if (m_watchesBacklog)
     {
-        m_endKubernetes();
+        for (const auto& member : m_world.GetMembers())
+        {
+            member->AllowBeyondQuota(std::nullopt);
+        }
+        m_timer.Set(SoFar().start + std::chrono::ceil<Duration>(BETWEEN_LOOKS * SoFar().Length()) +
+                    Duration{1});
     }
 }
 
-/// Whether the load that the scenario states is over. A script has no other.
-bool
-RunController::IsUsersLoadOver() const
+void
+RunController::JudgeBacklog()
 {
-    const auto elapsed = Now() - m_world.GetLoadBegin().value();
-    if (const auto* kubernetes = m_world.GetKubernetes())
+    if (!m_scenario.HasOpenLoop() || IsOverloaded())
     {
-        return elapsed >= m_scenario.kubernetes->duration &&
-               std::ranges::all_of(kubernetes->Releases(), &kube::ReleaseResult::ended);
+        return;
     }
-    const auto& load = m_scenario.workload;
-    if (load.duration > Duration{0})
+    // A full database rejects writes at once, so a backlog drains.
+    auto until = Now();
+    for (const auto& client : m_world.GetClients())
     {
-        return elapsed >= load.duration;
+        until = std::min(until, DatabaseFullAt(client->Records()).value_or(until));
     }
-    return load.type.name != "replay" &&
-           std::ranges::all_of(m_world.GetClients(), [&load](const auto& client) {
-               return client->GetMeasuredSoFar() >= load.count;
-           });
+    m_trend = m_load.TrendIn(SecondHalf({SoFar().start, until}));
+    if (until < Now() || IsAtLimit())
+    {
+        m_trend = m_trend >= Trend::RISING ? Trend::OVERLOADED : Trend::STEADY;
+    }
+}
+
+bool
+RunController::IsAtLimit() const
+{
+    return static_cast<double>(m_load.Requests().size()) >= MostRequestsOfStage(m_scenario) ||
+           SoFar().Length() >= LONGEST_STAGE;
+}
+
+Window
+RunController::SoFar() const
+{
+    return {m_world.GetBegin().value(), Now()};
+}
+
+std::optional<UntilFacts>
+RunController::GetUntil() const
+{
+    return m_until ? std::optional(m_until->Facts()) : std::nullopt;
 }
 
 void
 RunController::Finish()
 {
-    if (m_load)
+    if (m_settler)
     {
-        while (!IsDone())
-        {
-            m_world.RunOn(LOOK_INTERVAL);
-        }
-        m_load->Finish();
-        m_timer.Cancel();
+        m_settler->Finish();
         return;
+    }
+    while (m_watchesBacklog)
+    {
+        m_world.RunOn(FINISH_STEP);
     }
     // A healthy cluster may be in the middle of an election. That needs no load to end.
     const auto limit = Now() + Horizon(m_scenario, {});
     while (m_timelines.MayRecover() && Now() < limit)
     {
-        m_world.RunOn(LOOK_INTERVAL);
+        m_world.RunOn(FINISH_STEP);
     }
 }
 

@@ -1,89 +1,96 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Lets a run go on, under the same load, until its answer is known.
+// Leads a run through its warm-up, its measurement and its settling, by letting the simulation go on.
 //
-// A *change* is an edge of a timeline, a new lease holder, a node's new condition or a pod's new phase.
-// Some changes cannot recur: a scheduled event, an eviction, or the progress of a member that catches up.
-// These are *progress*. Once a second, the controller looks at the last horizon (horizon.h). The run has
-// settled if that had no change, no backlog is on its way up or down, and the same share of the load was
-// bad in both of its halves. A cluster that keeps electing or restarting never gets there. Its run ends
-// five horizons after its last progress, and the last four show what it does on average.
-//
-// The controller does not know how many requests the user measures. So every `duration` simulates the
-// same course, and finds the same harm. If a longer one meets a further change, it settles again.
+// When the first client is about to leave a stage whose length the scenario leaves open, the controller
+// asks whether that stage has been long enough (run-length.h), and otherwise extends it for all clients.
+// After the measurement, a run with scheduled events goes on until it has settled (settler.h). Another one
+// goes on only while it is unknown whether its backlog levels off (backlog.h). What the controller adds
+// does not count towards the quota of the database.
 #pragma once
 
-#include "analysis/results/harm.h"
-#include "analysis/results/horizon.h"
-#include "analysis/run/catch-up-monitor.h"
-#include "analysis/run/load-log.h"
 #include "analysis/run/run-monitors.h"
+#include "analysis/run/run-until.h"
+#include "analysis/run/settler.h"
 
 #include <optional>
 
 namespace etcdlab
 {
 
+/// Ends a run whose extended warm-up has shown an overload. Its backlog would leave only timeouts to measure.
+struct OverloadedWarmUp
+{
+    Scenario instead; //!< It measures from the beginning of that backlog.
+};
+
 /// Make it before the world runs.
 class RunController
 {
   public:
     /// All must outlive it. @param catchUp nullptr without faults
-    RunController(World& world, const TimelineObserver& timelines, const CatchUpMonitor* catchUp);
+    /// @param isOverloaded whether the scenario is that of an OverloadedWarmUp, which World::Run may throw
+    RunController(World& world,
+                  const TimelineObserver& timelines,
+                  const CatchUpMonitor* catchUp,
+                  bool isOverloaded);
     RunController(const RunController&) = delete;
     RunController& operator=(const RunController&) = delete;
 
-    /// Call after World::Run. It simulates on until the run has settled, or has reached its limit.
+    /// Call after World::Run. It simulates on until the answer is known, or a limit is reached.
     void Finish();
 
-    /// Unset if nothing had to settle, or if the run reached its limit first.
-    const std::optional<Settling>& GetSettling() const
+    /// The world's scenario, with the lengths that were chosen.
+    const Scenario& GetScenario() const
     {
-        return m_settling;
+        return m_scenario;
     }
 
-    /// Whether it reached its limit before it had settled.
-    bool IsUnsettled() const
+    /// Whether the cluster cannot keep up with its load. After a fault, Settling::isOverloaded says that.
+    bool IsOverloaded() const
     {
-        return MustSettle() && !m_settling;
+        return m_trend == Trend::OVERLOADED;
     }
 
-    /// nullptr without scheduled events or Kubernetes. The measured requests are then all that there are.
-    const LoadLog* GetLoad() const
+    std::optional<UntilFacts> GetUntil() const;
+
+    /// nullptr without scheduled events or Kubernetes. The measured requests are then all that count.
+    const Settler* GetSettler() const
     {
-        return m_load ? &*m_load : nullptr;
+        return m_settler ? &*m_settler : nullptr;
+    }
+
+    const LoadLog& GetLoad() const
+    {
+        return m_load;
     }
 
   private:
-    void Begin();
-    void Look();
-    void NoteChanges();
-    void NoteKubernetes();
-    bool MustSettle() const;
-    bool IsDone() const;
-    bool HasChangedSinceSettling() const;
-    std::optional<Settling> TrySettling() const;
-    bool IsBadShareSteady(Window stretch) const;
-    bool HasMeasuredEnough() const;
+    void EndWarmUp();
+    bool IsWarmedUp();
+    Scenario FromEmptyQueues() const;
+    bool HasBusyDisk() const;
     void EndMeasurement();
-    bool IsUsersLoadOver() const;
-    std::uint64_t RequestsSoFar() const;
+    std::uint64_t NeededCount(std::uint64_t measured);
+    void WatchBacklog();
+    void JudgeBacklog();
+    bool IsAtLimit() const;
+    Window SoFar() const;
+    void Extend(KvClient::Stage stage, std::uint64_t requests);
 
     World& m_world;
-    const Scenario& m_scenario;
     const TimelineObserver& m_timelines;
-    const CatchUpMonitor* m_catchUp;
-    std::optional<LoadLog> m_load;
+    Scenario m_scenario;
+    AutomaticConfig m_automatic; //!< The stages that may still be extended.
+    LoadLog m_load;
+    std::optional<Settler> m_settler;
+    std::optional<RunUntil> m_until;
     StallMonitor m_stalls;
-    RunningTimers m_timers;
-    Duration m_lastFault{0};    //!< When one last began or ended.
-    Duration m_lastProgress{0}; //!< It is in the future while an event is scheduled.
-    Duration m_lastChange{0};   //!< It is never before the last progress.
-    std::optional<Settling> m_settling;
-    std::uint64_t m_requestsAtLastEvent = 0;
-    std::uint64_t m_settlingRequests = 0; //!< Since the last scheduled event.
-    bool m_isMeasuringOn = false; //!< Whether the controller has yet to end the measurement.
-    std::function<void()> m_endKubernetes;
-    Timer m_timer{[this] { Look(); }};
+    Trend m_trend;
+    bool m_hasMeasured = false;
+    bool m_watchesBacklog = false;
+    /// The size of each member's database when the warm-up was first extended.
+    std::vector<std::uint64_t> m_bytesBefore;
+    Timer m_timer{[this] { WatchBacklog(); }};
 };
 
 } // namespace etcdlab

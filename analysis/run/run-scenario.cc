@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/run-scenario.h"
 
+#include "analysis/results/downtime.h"
 #include "analysis/results/measured-requests.h"
-#include "analysis/results/run-length.h"
 #include "analysis/results/warnings.h"
 #include "analysis/run/out-of-memory.h"
 #include "analysis/run/run-collector.h"
+#include "analysis/run/run-controller.h"
 #include "analysis/run/run-recorder.h"
-#include "analysis/run/run-until.h"
 #include "helper/scenario/checks.h"
 #include "model/base/progress-line.h"
 #include "model/simulator/clock.h"
@@ -61,25 +61,58 @@ LimitClosedLoop(World& world)
     });
 }
 
-/// @param recorder may be nullptr
-/// @param result is filled step by step, so that it has the requests if the judge finds a violation
-void
-RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResult& result)
+/// A run without its statistics and their warnings.
+struct SimulatedRun
 {
+    bool isKnownOverload = false; //!< See OverloadedWarmUp.
+    RunResult result = {};
+    Scenario scenario = {}; //!< With the lengths that were chosen.
+    std::optional<Overload> overload = {};
+    /// Whether the cluster may be overloaded or harmed even without its faults and its quota.
+    bool mayBeUnhealthy = false;
+};
+
+void
+AddVerdicts(const RunController& controller, SimulatedRun& run)
+{
+    const auto& result = run.result;
+    const auto& facts = result.facts;
+    run.scenario = controller.GetScenario();
+    const bool endsOverloaded =
+        facts.settling && facts.settling->isOverloaded && run.scenario.HasOpenLoop();
+    if (controller.IsOverloaded() || (endsOverloaded && facts.faults.empty()))
+    {
+        run.overload = OverloadOf(result);
+    }
+    run.mayBeUnhealthy =
+        run.overload && DatabaseFullAt(result.requests); // It hides the bottleneck.
+    if (facts.faults.empty() || result.requests.empty() || run.scenario.kubernetes ||
+        run.scenario.workload.type.name == "replay")
+    {
+        return;
+    }
+    run.mayBeUnhealthy =
+        run.overload || endsOverloaded || facts.clients.value().badWhileHealthy > 0 ||
+        controller.GetSettler()->HasRecurringChanges() || FindOverload(run.scenario, result);
+}
+
+/// @param recorder may be nullptr
+/// @param run is filled step by step, so that it has the requests if the judge finds a violation
+void
+RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, SimulatedRun& run)
+{
+    auto& result = run.result;
     const auto& scenario = world.GetScenario();
     const auto soFar = [&] { return ResultSoFar(world, recorder, result); };
     const bool hasFaults = scenario.HasFaults();
-    RunCollector collector(
-        world,
-        {.samples = watch.samples, .judges = hasFaults && watch.judges, .isControlled = true});
+    RunCollector collector(world,
+                           {.samples = watch.samples,
+                            .judges = hasFaults && watch.judges,
+                            .isControlled = true,
+                            .isOverloaded = run.isKnownOverload});
     if (!watch.capture.empty())
     {
         world.GetWan().Capture(watch.capture);
-    }
-    std::optional<RunUntil> until;
-    if (scenario.until && !hasFaults) // a study may have added faults
-    {
-        until.emplace(world);
     }
     LimitClosedLoop(world);
     try
@@ -97,9 +130,8 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
         {
             recorder->EndLoad();
         }
-        const auto untilFacts = until ? std::optional(until->Facts()) : std::nullopt;
         collector.Collect(result);
-        result.facts.until = untilFacts;
+        AddVerdicts(collector.GetController(), run);
         collector.Settle();
     }
     catch (const raft::InvariantViolation& violation)
@@ -110,43 +142,81 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, RunResul
     world.GetWan().EndCapture();
 }
 
-RunResult
-RunOnce(const Scenario& scenario, const RunWatch& watch)
+SimulatedRun
+RunOnce(const Scenario& scenario, const RunWatch& watch, bool isKnownOverload = false)
+try
 {
     World world(scenario, watch.log ? &watch.log->messages : nullptr);
-    RunResult result;
+    SimulatedRun run{isKnownOverload};
     if (watch.log == nullptr)
     {
-        RunAndJudge(world, watch, nullptr, result);
-        return result;
+        RunAndJudge(world, watch, nullptr, run);
+        return run;
     }
     RunRecorder recorder(world, *watch.log);
     try
     {
-        RunAndJudge(world, watch, &recorder, result);
+        RunAndJudge(world, watch, &recorder, run);
     }
     catch (const std::runtime_error&)
     {
-        watch.log->unfinished = ResultSoFar(world, &recorder, result);
+        watch.log->unfinished = ResultSoFar(world, &recorder, run.result);
         throw;
     }
     recorder.Update();
-    return result;
+    return run;
+}
+catch (const OverloadedWarmUp& overloaded)
+{
+    if (watch.log != nullptr)
+    {
+        RunLog empty;
+        empty.limit = watch.log->limit;
+        *watch.log = std::move(empty);
+    }
+    return RunOnce(overloaded.instead, watch, true);
+}
+
+/// It has automatic lengths, so that it finds an overload and samples rare events.
+Scenario
+Undisturbed(Scenario scenario)
+{
+    const WorkloadConfig fresh;
+    scenario.faults.clear();
+    scenario.randomFaults.reset();
+    scenario.member.quotaBackendBytes = {};
+    for (auto& [name, member] : scenario.memberOverrides)
+    {
+        member.quotaBackendBytes = {};
+    }
+    scenario.until.reset();
+    scenario.workload.duration = {};
+    scenario.workload.count = fresh.count;
+    scenario.workload.warmup = fresh.warmup;
+    scenario.automatic = {.count = true, .warmup = true};
+    return scenario;
 }
 
 /// The watch goes on seeing the finished run, whose result this is for, and can still end it.
 /// @return nothing if it cannot finish, which must not lose that result
-std::optional<RunResult>
-RunControl(const Scenario& control, const RunSoFar& finished, const RunWatch& watch)
+std::optional<SimulatedRun>
+RunControl(const SimulatedRun& finished, const RunWatch& watch)
 try
 {
+    const auto& result = finished.result;
+    const auto ended = result.requests.size();
     RunWatch own;
     if (watch.look)
     {
-        own.look = [&](const RunSoFar&) { watch.look(finished); };
+        own.look = [&](const RunSoFar&) {
+            watch.look({finished.scenario, ended, ended, result.facts.simulatedTime, [&result] {
+                            return result;
+                        }});
+        };
     }
-    auto run = RunOnce(control, own);
-    AddSteadyState(control, AnalyzeSteadyState(control, run), run);
+    auto run = RunOnce(Undisturbed(finished.scenario), own);
+    AddSteadyState(
+        run.scenario, AnalyzeWithOverload(run.scenario, run.result, run.overload), run.result);
     return run;
 }
 catch (const RunError&)
@@ -161,88 +231,27 @@ catch (const std::runtime_error&)
 {
     if (watch.log != nullptr)
     {
-        watch.log->unfinished = finished.result();
+        watch.log->unfinished = finished.result;
     }
     throw;
 }
 
-/// A control run rules out an overload only once its latency has settled.
-/// @param control is extended until then
-std::optional<RunResult>
-RunUntilConclusive(Scenario& control, const RunSoFar& finished, const RunWatch& watch)
+/// A run without the faults decides what they are not to blame for.
+void
+AddControl(SimulatedRun& run, const RunWatch& watch)
 {
-    auto run = RunControl(control, finished, watch);
-    while (run && control.workload.rate > 0 && !run->facts.bottleneck &&
-           !HasSettled(MeasuredRequests(run->requests)))
+    const auto control = RunControl(run, watch);
+    if (!control)
     {
-        const auto longer = LongerControl(control, *run);
-        auto next = longer ? RunControl(*longer, finished, watch) : std::nullopt;
-        if (!next)
-        {
-            break;
-        }
-        control = *longer;
-        run = std::move(next);
+        return;
     }
-    return run;
-}
-
-/// For a run that seems overloaded: a longer one in which the backlog stops growing, if there is one.
-std::optional<RunResult>
-LevelledOff(const Scenario& scenario,
-            const RunResult& result,
-            const RunSoFar& finished,
-            const RunWatch& watch)
-{
-    for (auto longer = LongerControl(scenario, result); longer;)
+    run.overload = control->overload;
+    if (run.overload)
     {
-        auto run = RunControl(*longer, finished, watch);
-        if (!run || BacklogOverflows(*longer, MeasuredRequests(run->requests)))
-        {
-            break;
-        }
-        longer = LongerControl(*longer, *run);
-        if (!run->facts.bottleneck && (!longer || HasLevelledOff(MeasuredRequests(run->requests))))
-        {
-            return run;
-        }
+        run.overload->bottleneck = control->result.facts.bottleneck;
+        return;
     }
-    return std::nullopt;
-}
-
-/// A run's steady state, with the verdict of control runs if it needs them.
-SteadyState
-WithControl(const SteadyState& state,
-            const Scenario& scenario,
-            const RunResult& result,
-            const RunWatch& watch)
-{
-    if (scenario.HasFaults() && !watch.findsHealthyOverload)
-    {
-        return state.overload ? AnalyzeWithOverload(scenario, result, std::nullopt) : state;
-    }
-    const auto ended = result.requests.size();
-    const RunSoFar finished{
-        scenario, ended, ended, result.facts.simulatedTime, [&result] { return result; }};
-    auto control = OverloadControl(scenario, result, state.overload.has_value());
-    const auto run = control ? RunUntilConclusive(*control, finished, watch) : std::nullopt;
-    const auto overload = run ? ControlledOverload(result, state.overload, *run) : state.overload;
-    const auto longer =
-        overload ? LevelledOff(control.value_or(scenario), run ? *run : result, finished, watch)
-                 : std::nullopt;
-    if (longer)
-    {
-        return AnalyzeRampUp(scenario, result, *longer);
-    }
-    if (!run)
-    {
-        return state;
-    }
-    // Faults do not wait until an open loop has reached its steady state.
-    const bool mayRampUp = !overload && !result.facts.faults.empty() && control->HasSteadyState() &&
-                           control->workload.rate > 0;
-    return mayRampUp ? AnalyzeRampUp(scenario, result, *run)
-                     : AnalyzeWithOverload(scenario, result, overload);
+    run.result.facts.withoutFaults = HarmOfHealthyRun(control->result.facts);
 }
 
 } // namespace
@@ -252,27 +261,18 @@ RunScenario(const Scenario& scenario, const RunWatch& watch)
 try
 {
     CheckRunSize(scenario);
-    for (RunLength length(scenario);;)
+    auto run = RunOnce(scenario, watch);
+    if (run.mayBeUnhealthy && watch.runsControl)
     {
-        auto result = RunOnce(length.Attempt(), watch);
-        const auto state = AnalyzeSteadyState(length.Attempt(), result);
-        if (!length.Extend(state, result))
-        {
-            const auto controlled = WithControl(state, length.Attempt(), result, watch);
-            const bool endedTooEarly = state.overload && !controlled.overload;
-            if (!endedTooEarly || !length.Extend(controlled, result))
-            {
-                AddSteadyState(length.Attempt(), controlled, result);
-                return result;
-            }
-        }
-        if (watch.log != nullptr)
-        {
-            RunLog empty;
-            empty.limit = watch.log->limit;
-            *watch.log = std::move(empty);
-        }
+        AddControl(run, watch);
     }
+    else if (!run.result.facts.faults.empty())
+    {
+        run.overload.reset();
+    }
+    AddSteadyState(
+        run.scenario, AnalyzeWithOverload(run.scenario, run.result, run.overload), run.result);
+    return std::move(run.result);
 }
 catch (const std::bad_alloc&)
 {

@@ -91,17 +91,16 @@ struct RunWatch
     std::function<void(const RunSoFar&)> look = {};
     /// Whether a run with faults is judged, which can take longer than a short run itself.
     bool judges = true;
-    /// Whether a run with faults finds out if it would be overloaded without them.
-    bool findsHealthyOverload = true;
+    /// Whether a run with faults finds out if it would be overloaded or harmed without them.
+    bool runsControl = true;
 };
 
 /**
  * Simulate a scenario and collect its results. A terminal on standard error shows the progress.
  *
- * A run with scheduled events goes on until it has settled (RunController). In others, lengths that the
- * scenario leaves open take several attempts (RunLength). `watch` sees each of them, and the log has the
- * last. During a control run (OverloadControl), it sees the finished attempt. Requests that would wait
- * for ever end the run, with a warning.
+ * RunController leads it until its answer is known. If a run with faults gives reason to, a control run
+ * without them follows, during which `watch` sees the finished run. Requests that would wait for ever end
+ * the run, with a warning.
  *
  * A run with faults is also judged. After the last request it continues until
  * the members have caught up. Then the clients' history must be linearizable, and every

@@ -31,8 +31,9 @@ WithRoomForLosses(const Scenario& scenario)
 
 } // namespace
 
-RunUntil::RunUntil(World& world)
+RunUntil::RunUntil(World& world, Needed needed)
     : m_world(world),
+      m_needed(std::move(needed)),
       m_round(RequestsInRound(world.GetScenario())),
       m_none(WithRoomForLosses(world.GetScenario()),
              m_round,
@@ -67,7 +68,7 @@ RunUntil::Take(std::size_t client, const RequestRecord& record)
     }
     auto& latency = m_latencies[client].try_emplace(record.operation, m_none).first->second;
     latency.Add(Milliseconds(record.end - record.start));
-    if (AllIsKnown())
+    if (m_facts.requests >= m_notBefore && AllIsKnown())
     {
         End();
     }
@@ -91,6 +92,11 @@ RunUntil::End()
     for (const auto& client : m_world.GetClients())
     {
         most = std::max(most, client->GetMeasuredSoFar());
+    }
+    m_notBefore = m_needed(most);
+    if (m_notBefore > most)
+    {
+        return;
     }
     m_facts.met = true;
     const auto rounds = (most + m_round - 1) / m_round * m_round;

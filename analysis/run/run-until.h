@@ -6,6 +6,7 @@
 #include "analysis/results/run-result.h"
 #include "helper/world.h"
 
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -18,8 +19,11 @@ namespace etcdlab
 class RunUntil
 {
   public:
+    /// From the requests that each client has measured at most, those that it must have before the end.
+    using Needed = std::function<std::uint64_t(std::uint64_t)>;
+
     /// @param world before its run. Its scenario must have `until`
-    explicit RunUntil(World& world);
+    RunUntil(World& world, Needed needed);
 
     const UntilFacts& Facts() const
     {
@@ -32,6 +36,8 @@ class RunUntil
     void End();
 
     World& m_world;
+    Needed m_needed;
+    std::uint64_t m_notBefore = 0;
     std::size_t m_round;
     KnownLatency m_none;                                          //!< before the first request
     std::vector<std::map<std::string, KnownLatency>> m_latencies; //!< by client and operation

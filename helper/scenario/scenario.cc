@@ -62,6 +62,12 @@ Scenario::HasFaults() const
 }
 
 bool
+Scenario::HasOpenLoop() const
+{
+    return !kubernetes && workload.type.name != "replay" && workload.rate > 0;
+}
+
+bool
 Scenario::HasScheduledEvents() const
 {
     return HasFaults() || NetworkChanges();
@@ -108,9 +114,10 @@ Scenario::AutomaticLengths() const
                          kubernetes->duration == kube::KubernetesConfig().duration};
     }
     const WorkloadConfig fresh;
+    const auto countsFromWarmUp = [](const FaultConfig& fault) { return fault.since == "warmup"; };
     return {.count = automatic->count && workload.count == fresh.count &&
                      workload.duration == Duration{0} && !until,
-            .warmup = automatic->warmup && HasSteadyState() &&
+            .warmup = automatic->warmup && !std::ranges::any_of(faults, countsFromWarmUp) &&
                       workload.warmup == (until ? WARMUP_UNTIL : fresh.warmup)};
 }
 

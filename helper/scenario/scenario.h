@@ -88,6 +88,8 @@ struct Scenario
     bool LeavesLatencyToChance() const;
     /// Whether it has scheduled or random faults.
     bool HasFaults() const;
+    /// Whether its clients send at `workload.rate`, whatever becomes of their requests.
+    bool HasOpenLoop() const;
     /// Whether it has faults, or a network that changes.
     bool HasScheduledEvents() const;
     /// When the last of them has happened, counted from the start of the measured load. A fault that

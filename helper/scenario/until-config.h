@@ -50,8 +50,8 @@ struct AutomaticConfig
 {
     bool count = false;
     bool warmup = false;
-    /// For how long a run with scheduled events measures after its last change, at least. A study
-    /// may set it. By default it is the time that the scenario's own load takes. Not in files.
+    /// For how long a run measures at least, after its last change if it has scheduled events. A study
+    /// may set it. Not in files.
     std::optional<Duration> window = {};
     bool operator==(const AutomaticConfig&) const = default;
 };

@@ -107,11 +107,24 @@ KvClient::Begin(std::function<void()> done)
         m_next = ns3::Simulator::Schedule(ToTime(m_begin - Now()), &KvClient::IssueAtRate, this);
         return;
     }
-    const auto first = std::min(m_workloadConfig.concurrency, GetTotal());
-    for (std::uint64_t i = 0; i < first; ++i)
+    for (std::uint64_t i = 0; i < std::min(m_workloadConfig.concurrency, GetTotal()); ++i)
     {
-        Issue(m_issued++, i);
+        Issue(NextNumber(), i);
     }
+}
+
+std::uint64_t
+KvClient::NextNumber()
+{
+    if (m_issued == m_workloadConfig.warmup)
+    {
+        m_stageEnds(Stage::WARM_UP);
+    }
+    if (m_issued + 1 == GetTotal())
+    {
+        m_stageEnds(Stage::MEASURED);
+    }
+    return m_issued++;
 }
 
 void
@@ -119,7 +132,7 @@ KvClient::IssueAtRate()
 {
     if (m_issued < GetTotal())
     {
-        const auto number = m_issued++;
+        const auto number = NextNumber();
         Issue(number, number);
     }
     else
@@ -284,7 +297,7 @@ KvClient::GoOn(std::uint64_t chain, bool wasFurther)
         const auto pause = ToTime(IsRunning() ? m_workloadConfig.thinkTime : DOWN_PAUSE);
         if (m_issued < GetTotal())
         {
-            ns3::Simulator::Schedule(pause, &KvClient::Issue, this, m_issued++, chain);
+            ns3::Simulator::Schedule(pause, &KvClient::Issue, this, NextNumber(), chain);
         }
         else if (m_hasFurtherLoad)
         {
@@ -371,6 +384,18 @@ KvClient::EndAfter(std::uint64_t count)
 }
 
 void
+KvClient::OnStageEnd(std::function<void(Stage)> handler)
+{
+    m_stageEnds = std::move(handler);
+}
+
+void
+KvClient::Extend(Stage stage, std::uint64_t requests)
+{
+    (stage == Stage::WARM_UP ? m_workloadConfig.warmup : m_workloadConfig.count) = requests;
+}
+
+void
 KvClient::SetFurtherLoad(bool on)
 {
     m_hasFurtherLoad = on;
@@ -387,6 +412,7 @@ KvClient::MeasureFor(Duration duration)
 {
     const auto end = std::max(m_measuredSince.value_or(Duration{0}) + duration, Now());
     m_last = ns3::Simulator::Schedule(ToTime(end - Now()), [this] {
+        m_stageEnds(Stage::MEASURED);
         EndAfter(std::max(GetMeasuredSoFar(), m_leastCount.value_or(0)));
     });
 }

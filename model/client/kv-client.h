@@ -131,6 +131,18 @@ class KvClient : public Application
     /// While it runs: end as if `count` had been at most this. @param count at least GetMeasuredSoFar
     void EndAfter(std::uint64_t count);
 
+    enum class Stage
+    {
+        WARM_UP,
+        MEASURED,
+        FURTHER
+    };
+
+    /// Called when its warm-up or its measurement is about to end. The handler may still extend it.
+    void OnStageEnd(std::function<void(Stage)> handler);
+    /// Before it has left that stage: go on as if the workload had had this `warmup` or `count`.
+    void Extend(Stage stage, std::uint64_t requests);
+
     /// Whether it goes on with the same load after its last measured request. Once it has stopped, it
     /// does not start again. A script has no further requests.
     void SetFurtherLoad(bool on);
@@ -166,13 +178,6 @@ class KvClient : public Application
         std::unique_ptr<UnaryInterceptor> interceptor;
     };
 
-    enum class Stage
-    {
-        WARM_UP,
-        MEASURED,
-        FURTHER
-    };
-
     void StartApplication() override;
     void StopApplication() override;
 
@@ -186,6 +191,7 @@ class KvClient : public Application
     void SetUpLeases();
 
     // The requests (kv-client-requests.cc)
+    std::uint64_t NextNumber();
     void Issue(std::uint64_t number, std::uint64_t chain);
     void IssueAtRate();
     void IssueFurther(std::uint64_t chain);
@@ -224,6 +230,7 @@ class KvClient : public Application
     std::optional<std::uint64_t> m_leastCount; //!< of an open-ended measurement
     std::optional<Duration> m_measuredSince;
     std::function<KvClient&()> m_router;
+    std::function<void(Stage)> m_stageEnds = [](Stage) {};
     Duration m_begin{0};
     std::function<void()> m_load;
     std::function<void()> m_done;

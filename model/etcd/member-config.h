@@ -43,7 +43,8 @@ struct MemberConfig
     std::optional<bool> peerTls = {}; //!< If unset, as the scenario's clients.
     ByteSize databaseSize{0};         //!< Of data that no request touches.
     QuorumRule quorum = {};           //!< Not a setting of a member, but the scenario's.
-    bool isQuotaSuspended = false;    //!< Not a setting: see EtcdMember::SuspendQuota.
+    std::optional<std::uint64_t> beyondQuota =
+        0; //!< Not a setting: see EtcdMember::AllowBeyondQuota.
 
     /// @throws std::out_of_range if there is no such version
     const EtcdVersion& Version() const

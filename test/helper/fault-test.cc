@@ -282,7 +282,7 @@ TEST_F(Fault, TheRequestsOfAnApiServerWithoutPowerFail)
     // 300 requests in 30 s; those of 5 s, at 5.0, 5.1 ... 9.9 s, fail.
     EXPECT_EQ(Records().size(), 300U);
     EXPECT_EQ(Failed(0, 30).size(), 50U);
-    EXPECT_TRUE(Latencies(5, 9.95).empty());
+    EXPECT_EQ(Failed(5, 9.95).size(), 50U);
 }
 
 TEST_F(Fault, APartitionMaySeparateSites)

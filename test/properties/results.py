@@ -73,8 +73,8 @@ def check_statistics(scenario, result):
     offered = float(scenario["workload"].get("rate", "0/s")[:-2]) * len(servers)
     yield from differs("offered_per_s", summary.get("offered_per_s", 0), offered)
     if "overloaded" in result.warnings:
-        begin = max(starts[0], 0.75 * min(r.end for r in rows) + 0.25 * starts[-1])
-        if 2 * begin < starts[0] + starts[-1] and not summary.get("faults"):
+        begin = 0.75 * min(r.end for r in rows) + 0.25 * starts[-1]
+        if 2 * begin < rows[0].start + starts[-1] and not summary.get("faults"):
             completed = sum(r.ok and begin < r.end <= starts[-1] for r in rows)
             average = all(r.ok for r in rows) * len(rows) / (max(r.end for r in rows) - rows[0].start)
             expected = 1000 * max(completed / (starts[-1] - begin), average)

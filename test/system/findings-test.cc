@@ -91,7 +91,10 @@ TEST(Findings, OfALostSiteAreOneElectionUnderEveryLoad)
     {
         load.emplace_back("workload.duration=15s");
         const auto run = RunFaults("stacked", load, {FaultOn("site-loss", "a", 10)});
-        EXPECT_EQ(FindingsOf(run).at(0).kind, FindingKind::NO_COMMIT) << load[0];
+        // A closed loop has no load to move, so that of a1 stays bad.
+        EXPECT_EQ(FindingsOf(run).at(run.facts.offeredPerSecond ? 0 : 1).kind,
+                  FindingKind::NO_COMMIT)
+            << load[0];
         // The followers time out after 1 to 2 s, counted from the last heartbeat.
         EXPECT_NEAR(NoCommitSeconds(run), 1.45, 0.55) << load[0];
         EXPECT_TRUE(run.facts.timelines->quorum.empty());

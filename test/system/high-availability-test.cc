@@ -58,12 +58,6 @@ GapsIn(const FinishedRun& run)
     return run.summary.kubernetes.value_or(KubernetesSummary()).lostLocks;
 }
 
-bool
-HasWarning(const FinishedRun& run, const std::string& code)
-{
-    return std::ranges::count(run.summary.facts.warnings, code, &Warning::code) > 0;
-}
-
 /// The last renewal was up to a retry period before the fault. A standby sees it within 2.2 periods,
 /// waits for the lease duration, and polls again within 2.2 periods.
 void

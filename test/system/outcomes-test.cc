@@ -101,7 +101,7 @@ TEST(Outcomes, OfALeadershipThatFlapsAreItsChanges)
         "default_link": { "rtt": "180ms", "jitter": "40ms", "loss": "20%" },
         "links": { "a1-a2": { "rtt": "1ms" }, "api-a1": { "rtt": "1ms" }, "api-a2": { "rtt": "1ms" } },
         "member": { "disk": "ssd", "cpu": "ideal", "version": "3.4" }, "leader": "b",
-        "workload": { "rate": "5/s", "count": 3000 }
+        "workload": { "rate": "5/s", "count": 3000, "warmup": 30 }
     })",
                                                  "flapping.json",
                                                  {}));

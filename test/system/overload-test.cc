@@ -295,23 +295,19 @@ TEST(Overload, IsNotClaimedForAShortRunThatKeepsUp)
 
 TEST(Overload, IsNotClaimedWhileBatchesAreStillGrowing)
 {
-    // Latency rises throughout each of these runs.
+    // Latency rises for longer than each of these runs measures.
     const auto with = [](std::vector<std::string> settings) {
         settings.insert(settings.begin(), "workload.duration=6s");
         return RunCase("busy-disks.json", settings);
     };
     const auto run = with({});
     EXPECT_FALSE(run.facts.bottleneck);
-    EXPECT_TRUE(Warns(run, "drift"));
     EXPECT_FALSE(
         with({"transport=tcp", "workload.warmup=0", "workload.duration=5s"}).facts.bottleneck);
     const std::string pause = R"(faults=[{"at":"3s","type":"pause","target":"c","for":"1ms"}])";
     const auto paused = with({pause});
     EXPECT_FALSE(paused.facts.bottleneck);
-    EXPECT_TRUE(Warns(paused, "drift"));
-    EXPECT_TRUE(Warns(with({pause, "workload.duration=60s"}), "drift"))
-        << "the healthy phase is as short as before";
-    EXPECT_FALSE(Warns(with({pause, "workload.warmup=1500", "workload.duration=10s"}), "drift"));
+    EXPECT_GE(paused.warmup, 60U * 66) << "the fault waits for the steady state";
     EXPECT_TRUE(with({"workload.rate=26.5/s"}).facts.bottleneck) << "3 x 26.5 is more than 76";
 }
 

@@ -79,6 +79,10 @@ TEST_F(LengthOfRun, DoesNotChangeADisruptionThatNeverEnds)
         EXPECT_EQ(outcome.code, MISSED);
         EXPECT_NE(outcome.out.find("FAIL  until repair"), std::string::npos) << outcome.out;
     }
+}
+
+TEST_F(LengthOfRun, InAReviewDoesNotEndADisruption)
+{
     const auto review = nlohmann::json::parse(Run("review ocp-min.yaml --json --pairs none").out);
     const auto& scores = review["scores"];
     const auto disrupted = std::ranges::find_if(
@@ -213,6 +217,51 @@ TEST_F(LengthOfRun, RanksFailedRequestsLastInPercentiles)
     EXPECT_LT(run["latency_ms"]["put"]["all"]["p99"], 20);
 }
 
+// The events of the watches that share a member fill its link at 780 writes a second.
+TEST_F(LengthOfRun, CountsABacklogOfWatchEventsAsAnOverload)
+{
+    EXPECT_FALSE(Summarized("watch.yaml --rate 700/s").contains("bottleneck"));
+    EXPECT_EQ(Summarized("watch.yaml --rate 900/s")["bottleneck"]["resource"], "link");
+}
+
+TEST_F(LengthOfRun, InASearchFindsTheCapacityOfWatches)
+{
+    const auto capacity = nlohmann::json::parse(Run("capacity watch.yaml --json").out);
+    EXPECT_NEAR(capacity["capacity_per_s"], 770, 0.06 * 770);
+}
+
+TEST_F(LengthOfRun, SamplesTheElectionsOfAStallingDisk)
+{
+    EXPECT_EQ(Run("run stall.yaml --objective 'write_p99_ms<=500ms'").code, MISSED);
+}
+
+TEST_F(LengthOfRun, InAReviewSamplesTheElectionsOfAStallingDisk)
+{
+    const auto review =
+        Run("review stall.yaml --pairs none --details --failure-rate node-loss=2,4h "
+            "--objective 'write_p99_ms<=500ms'");
+    EXPECT_EQ(review.code, MISSED);
+    EXPECT_NE(review.out.find("Elections without a failure"), std::string::npos) << review.out;
+}
+
+TEST_F(LengthOfRun, ChargesAFaultOnlyWithWhatTheHealthyClusterDoesNotHave)
+{
+    // A third of the writes go through e3, and miss the deadline anyway.
+    const auto run = Summarized("s.yaml --set links.api-e3.rtt=300ms --set deadline=200ms "
+                                "--fault pause:e2@5s+1s --objective 'bad_s<=2s'");
+    EXPECT_NEAR(run["without_faults"]["bad_share"], 1.0 / 3, 0.01);
+}
+
+TEST_F(LengthOfRun, WarmsUpBeforeAFaultWithoutFillingTheDatabase)
+{
+    const std::string run = "cap.yaml --set transport=message --rate 1400/s ";
+    const auto faulty = Summarized(run + "--fault crash:e3@2s --duration 3s");
+    const auto healthy = Summarized(run + "--set member.quota_backend_bytes=0B --duration 30s");
+    const double mean = healthy["latency_by_phase_ms"]["healthy"]["writes"]["mean"];
+    EXPECT_NEAR(faulty["latency_by_phase_ms"]["healthy"]["writes"]["mean"], mean, 0.15 * mean);
+    EXPECT_EQ(faulty["warnings"].dump().find("full-database"), std::string::npos);
+}
+
 TEST_F(LengthOfRun, MeetsNoObjectiveThatItCannotCheck)
 {
     EXPECT_EQ(Run("run s.yaml --objective 'outage_ms<=5s'").code, MISSED);
@@ -236,7 +285,8 @@ TEST_F(LengthOfRun, LetsTheWorstRunOfASweepCount)
     ASSERT_EQ(sweep.code, 0) << sweep.err;
     const auto table = Run("export csv s.db").out;
     EXPECT_NE(table.find(",failed,failed,failed,"), std::string::npos) << table;
-    EXPECT_NE(Run("plot s.db --y failover_ms").err.find("no failover_ms in 10 of 20 runs"), std::string::npos);
+    EXPECT_NE(Run("plot s.db --y failover_ms").err.find("no failover_ms in 10 of 20 runs"),
+              std::string::npos);
 }
 
 // An election takes at least 0.9 s after a crash, and keepalive 40 s after a pause.

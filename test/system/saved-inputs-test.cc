@@ -130,6 +130,7 @@ TEST_F(SavedInputs, ResultsOpenEvenIfTheirRunIsTooLargeToRepeat)
 {
     ASSERT_EQ(Run("run lan --set workload.count=77 -o r").code, 0);
     ASSERT_EQ(Shell(R"(sed -i 's/"count": 77/"count": 50000000/' r/scenario.json)"), 0);
+    ASSERT_EQ(Shell(R"(sed -i 's/^  "version": .*/  "version": "0.6.0",/' r/summary.json)"), 0);
     EXPECT_EQ(Run("check r/scenario.json").code, 2);
     EXPECT_EQ(Run("report r").code, 0);
 }

@@ -41,7 +41,7 @@ class Verdicts : public ProgramFixture
     }
 };
 
-TEST_F(Verdicts, DateEndlessBadSecondsByWhenTheyBecameThatBad)
+TEST_F(Verdicts, ChargeAFaultWithTheLastingHarmThatItAdds)
 {
     // A third of the writes go through e3, and miss the deadline. Slower links then make all of them miss it.
     Write("late.yaml",
@@ -50,10 +50,10 @@ TEST_F(Verdicts, DateEndlessBadSecondsByWhenTheyBecameThatBad)
     Write("later.yaml",
           "{extends: late.yaml, faults: [{at: 5s, type: link-change, link: api-e1, delay: 250ms}, "
           "{at: 5s, type: link-change, link: api-e2, delay: 250ms}]}");
-    EXPECT_TRUE(Says(Output("compare later.yaml --vary seed=1,2"), "the whole time from 5 s on"));
+    EXPECT_TRUE(Says(Output("compare later.yaml --vary seed=1,2"), "67 % of the time from 5 s on"));
 
-    const auto third = Output("compare late.yaml --vary seed=1,2 --fault crash:e2@5s+1s");
-    EXPECT_TRUE(Says(third, "% of the time from 5 s on"));
+    EXPECT_FALSE(
+        Says(Output("compare late.yaml --vary seed=1,2 --fault crash:e2@5s+1s"), "% from"));
 }
 
 TEST_F(Verdicts, SayWhichVariantLeftItsLeaderToChance)

@@ -12,7 +12,6 @@
 #include "analysis/report/run/run-report.h"
 #include "analysis/report/sweep/sweep-report.h"
 #include "analysis/results/result-files.h"
-#include "analysis/results/run-length.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "analysis/study/sweep/store.h"
@@ -47,7 +46,7 @@ LadderDetail(const report::ReportedRun& run, const std::string& which)
     {
         throw InputError(refusal + run.WhyNotRepeatable());
     }
-    const auto logged = study::RunLogged(WithLengthsOf(*run.scenario, run.summary));
+    const auto logged = study::RunLogged(*run.scenario);
     if (MakeSummary(logged.result).latency != run.summary.latency)
     {
         throw InputError(refusal +
@@ -80,8 +79,7 @@ FilmOrWord(const report::ReportedRun& run, const std::string& which)
             which.empty() || run.requests.empty()
                 ? std::nullopt
                 : std::optional(study::ChooseRequest(run.requests, which, "--ladder"));
-        if (auto film = AnimationDetail(
-                WithLengthsOf(*run.scenario, run.summary), run.summary, run.requests, chosen))
+        if (auto film = AnimationDetail(*run.scenario, run.summary, run.requests, chosen))
         {
             return *film;
         }

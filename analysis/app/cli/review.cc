@@ -40,7 +40,7 @@ SimulateReview(const study::Review& review, std::size_t jobs)
         }
     }
     const auto simulate = [&review](const Scenario& scenario) {
-        return RunScenario(scenario, {.judges = review.judges, .findsHealthyOverload = false});
+        return RunScenario(scenario, {.judges = review.judges, .runsControl = false});
     };
     std::vector<std::vector<nlohmann::json>> results(review.layouts.size());
     PrepareRuns();

@@ -21,7 +21,6 @@
 #include "analysis/report/verdict-words.h"
 #include "analysis/report/warning-words.h"
 #include "analysis/results/phases.h"
-#include "analysis/results/run-length.h"
 #include "analysis/results/steady-state.h"
 #include "analysis/study/sweep/usual-metrics.h"
 #include "model/base/json-text.h"
@@ -283,8 +282,7 @@ ReportAnswer(const nlohmann::json& question, PageWatch& watch)
     for (const auto& side : AskedSides(question, 1, 2))
     {
         auto& run = runs.emplace_back(SimulatedSide(side, watch));
-        if (auto film = AnimationDetail(
-                WithLengthsOf(*run.scenario, run.summary), run.summary, run.requests, {}))
+        if (auto film = AnimationDetail(*run.scenario, run.summary, run.requests, {}))
         {
             run.replays.push_back(*film);
         }

@@ -92,7 +92,7 @@ TrialsAnswer(const nlohmann::json& question, PageWatch& watch)
             return RunScenario(scenario,
                                {.look = watch.Look(),
                                 .judges = FieldOf(trial, "judges", false),
-                                .findsHealthyOverload = false});
+                                .runsControl = false});
         };
         const auto scenario =
             ReaderOfSide(question)(FieldOf(trial, "settings", std::vector<std::string>()));

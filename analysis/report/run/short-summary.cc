@@ -35,7 +35,8 @@ class ShortSummary
         const auto row = [](const char* label, const Clauses& clauses) {
             return Field{label, output::Join(clauses, "; ")};
         };
-        return {row("etcd", Etcd()),
+        return {row("Without faults", WithoutFaults()),
+                row("etcd", Etcd()),
                 row("API", Api()),
                 row("Controllers", Controllers()),
                 row("Workers", Workers()),
@@ -75,6 +76,13 @@ class ShortSummary
         });
     }
 
+    Clauses WithoutFaults() const
+    {
+        const auto [bad, noCommit] = m_run.facts.withoutFaults.value_or(HealthyHarm());
+        return {noCommit > 0 ? "no commits " + ThreeDigits(100 * noCommit) + " % of the time" : "",
+                bad > 0 ? ThreeDigits(100 * bad) + " % of the load is bad" : ""};
+    }
+
     Clauses Etcd() const
     {
         using enum FindingKind;
@@ -105,7 +113,11 @@ class ShortSummary
         {
             return {};
         }
-        return {facts.clients->bad > 0 ? BadSecondsText(facts) : "no bad seconds",
+        const auto& bad = m_readings.at(study::MetricNamed("bad_s").path);
+        return {facts.clients->bad == 0 ? "no bad seconds"
+                : facts.withoutFaults && bad.IsBounded()
+                    ? ThreeDigits(bad.value) + " bad seconds more than without faults"
+                    : BadSecondsText(facts),
                 HarmClause("unavailable", "api_outage_s"),
                 facts.settling && facts.settling->isOverloaded ? "overloaded" : ""};
     }

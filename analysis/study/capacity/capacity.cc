@@ -20,17 +20,9 @@ constexpr double LOWEST_RATE = 0.1;      //!< Likewise.
 constexpr double HIGHEST_RATE = 1e6;     //!< Likewise: the limit of workload.rate.
 constexpr double LARGEST_STEP = 8;       //!< From one rate to the next.
 constexpr double FEWEST_REQUESTS = 2000; //!< Of all API servers in a run: 20 are above its p99.
-constexpr double MOST_REQUESTS = 1.25e6; //!< Of all runs together: about 25 s of CPU time.
-constexpr double VALUE_BYTES = 40e6;     //!< Runs with large values have fewer requests.
 constexpr std::size_t MOST_POINTS = 16;
 
-// The lengths of a run, in latencies of a request. The warm-up covers TCP's slow start.
-constexpr double WARMUP_LATENCIES = 5;
-constexpr double MEASURED_LATENCIES = 5;
-
-constexpr double SHORTEST_SECONDS = 1; //!< Ten commits of the backend, which stall a member.
-
-// Close to its limit, a cluster keeps up for a while. So once a rate has missed, runs are longer.
+/// Close to its limit, a cluster keeps up for a while. So once a rate has missed, runs are longer.
 constexpr double TIMES_AS_LONG = 8;
 
 /// TCP's window settles only after many losses. Below its limit, a run needs only the time in which they
@@ -66,10 +58,10 @@ class Search
                                         scenario.topology.members.size() > 1}
     {
         m_scenario.until.reset();
-        m_scenario.automatic.reset();
+        m_scenario.workload.count = WorkloadConfig().count;
+        m_scenario.workload.warmup = WorkloadConfig().warmup;
         m_scenario.workload.concurrency = 1;
         m_scenario.workload.duration = {};
-        m_scenario = WithoutQuota(m_scenario);
     }
 
     Capacity Run()
@@ -85,68 +77,27 @@ class Search
             const auto miss = std::ranges::find(curve, false, &LoadPoint::meetsTarget);
             m_capacity.limit = miss == curve.end() ? std::nullopt : std::optional(*miss);
             m_capacity.best = miss == curve.begin() ? std::nullopt : std::optional(*(miss - 1));
-            m_capacity.confirmed =
-                m_capacity.best && m_capacity.limit && IsLongEnough(*m_capacity.best);
+            m_capacity.confirmed = m_capacity.best && m_capacity.limit && m_capacity.best->isLong;
         }
         m_capacity.bottleneck = (m_capacity.limit ? m_capacity.limit : m_capacity.best)->busiest;
         return m_capacity;
     }
 
   private:
-    struct Length
+    /// For how long a run measures at least.
+    Duration WindowAt(double rate) const
     {
-        double warmup; //!< Requests of all API servers.
-        double measured;
-
-        double Total() const
-        {
-            return warmup + measured;
-        }
-    };
-
-    /// The p90 of the highest sustained rate up to this one.
-    double LatencySecondsAt(double rate) const
-    {
-        double seconds = 0;
-        for (const auto& point : m_capacity.curve)
-        {
-            seconds = point.sustained && point.offered <= rate ? point.latency.p90 / 1000 : seconds;
-        }
-        return seconds;
-    }
-
-    /// Whether a run had at least half of the length that its own latency calls for. A backlog that
-    /// is still growing raises that latency, so such a run is repeated until it levels off or fails.
-    bool IsLongEnough(const LoadPoint& point) const
-    {
-        return 2 * point.seconds * point.offered >= LengthAt(point.offered).Total();
-    }
-
-    Length LengthAt(double rate) const
-    {
-        const auto bytes = static_cast<double>(m_scenario.workload.valueSize.bytes + 1);
-        const double least = std::clamp(VALUE_BYTES / bytes, 200.0, FEWEST_REQUESTS) /
-                             (m_capacity.curve.empty() ? 4 : 1);
-        const double inFlight = rate * LatencySecondsAt(rate);
-        const double warmup = std::max(least / 4, inFlight * WARMUP_LATENCIES);
-        const double measured = std::max(
-            {least, inFlight * MEASURED_LATENCIES, std::min(rate * SHORTEST_SECONDS, 10 * least)});
-        const double longest = m_scenario.transport == "message"
-                                   ? LongestRun(m_scenario)
-                                   : LONGEST_RUN * least / FEWEST_REQUESTS;
-        const double times =
-            m_capacity.limit ? std::clamp(longest / (warmup + measured), 1.0, TIMES_AS_LONG) : 1;
-        const double lossy = std::min(RequestsToShowLoss(m_scenario, rate), longest);
-        return {std::max(times * warmup, lossy / 4), std::max(times * measured, lossy)};
+        const double seconds =
+            std::max(FEWEST_REQUESTS / rate, 1.0) * (m_capacity.limit ? TIMES_AS_LONG : 1);
+        return std::chrono::ceil<Duration>(
+            std::chrono::seconds(1) *
+            std::max(seconds, RequestsToShowLoss(m_scenario, rate) / rate));
     }
 
     LoadPoint Simulate(double rate)
     {
-        const auto length = LengthAt(rate);
-        auto& workload = m_scenario.workload;
-        workload.rate = rate / m_clients;
-        workload.warmup = static_cast<std::uint64_t>(std::ceil(length.warmup / m_clients));
-        workload.count = static_cast<std::uint64_t>(std::ceil(length.measured / m_clients));
+        m_scenario.workload.rate = rate / m_clients;
+        m_scenario.automatic = {.count = true, .warmup = true, .window = WindowAt(rate)};
         const auto result = m_simulator.run(m_scenario);
 
         if (m_scenario.leaderPolicy && result.facts.outcomes &&
@@ -158,7 +109,6 @@ class Search
                            "/s, so there is no steady state: set leader_policy=null, and name each "
                            "leader in turn");
         }
-        m_requests += static_cast<double>(result.requests.size());
         std::vector<Duration> latencies;
         std::string error;
         for (const auto& request : result.requests)
@@ -173,11 +123,9 @@ class Search
             }
         }
         const auto& facts = result.facts;
-        const auto warns = [&facts](const char* code) {
-            return std::ranges::count(facts.warnings, code, &Warning::code) > 0;
-        };
-        // Over TCP, followers share a saturated line evenly, so the quorum lags too.
-        const bool starves = warns("needs-packets") && warns("lagging-member");
+        // Over TCP, followers share a saturated line evenly, so the quorum would lag too.
+        const bool starves = m_scenario.transport == "message" && !facts.congestedLine.empty() &&
+                             !LaggingMembers(result).empty();
         const bool isOverloaded = facts.bottleneck || starves;
         LoadPoint point{.offered = rate,
                         .throughput = result.throughput.value_or(0),
@@ -186,7 +134,8 @@ class Search
                         .settled = HasSettled(MeasuredRequests(result.requests)),
                         .leader = facts.leader,
                         .warnings = facts.warnings,
-                        .seconds = length.Total() / rate,
+                        .seconds = static_cast<double>(result.requests.size()) / rate,
+                        .isLong = m_capacity.limit.has_value(),
                         .error = isOverloaded ? "" : error};
         const auto intervals = facts.intervals.value_or(Intervals{});
         for (const auto& [operation, bounds] : intervals.latency)
@@ -239,19 +188,13 @@ class Search
         {
             rate = best->offered; // If it fails in a long run, no higher rate needs one.
         }
-        else if (!IsLongEnough(*limit))
-        {
-            rate = limit->offered; // In a short run, one slow phase can look like an overload.
-        }
-        const bool possible = rate >= LOWEST_RATE * m_clients && rate <= HIGHEST_RATE * m_clients &&
-                              m_requests + LengthAt(rate).Total() <= MOST_REQUESTS;
+        const bool possible = rate >= LOWEST_RATE * m_clients && rate <= HIGHEST_RATE * m_clients;
         return possible ? std::optional(std::stod(ThreeDigits(rate))) : std::nullopt;
     }
 
     Scenario m_scenario;
     const Simulator& m_simulator;
     double m_clients;
-    double m_requests = 0; //!< Simulated so far.
     Capacity m_capacity;
 };
 

@@ -25,6 +25,7 @@ struct LoadPoint
     std::string leader = {};
     std::vector<Warning> warnings = {}; //!< Of its run.
     double seconds = 0;                 //!< How long its load lasted, with the warm-up.
+    bool isLong = false;                //!< Whether its run was long enough to confirm a capacity.
     std::string error = {};             //!< The first one, if requests failed without an overload.
 
     bool IsOverloaded() const

@@ -174,14 +174,35 @@ class MetricReader
         return WithLastingPart(metric, reading, HarmOf(timeline, m_run.facts.settling));
     }
 
-    Reading WithLastingPart(const MetricInfo& metric, Reading reading, const Harm& harm) const
+    /// The share of the time that the cluster loses in this metric even without its faults.
+    double HealthyShare(const MetricInfo& metric) const
     {
+        const auto healthy = m_run.facts.withoutFaults.value_or(HealthyHarm());
+        return metric.source == MetricSource::QUORUM   ? 0
+               : metric.group == metric_group::CLIENTS ? healthy.bad
+                                                       : healthy.noCommit;
+    }
+
+    /// A fault is charged only with what exceeds the harm of the healthy cluster.
+    Reading WithLastingPart(const MetricInfo& metric, Reading reading, Harm harm) const
+    {
+        const double perSecond = metric.unit == "ms" ? 1000 : 1;
+        if (const double healthy = HealthyShare(metric);
+            healthy > 0 && m_run.facts.settling && metric.unit.ends_with('s'))
+        {
+            // Rare harm varies much between two runs.
+            const double expected =
+                perSecond * healthy * ToSeconds(HarmEnd(m_run.facts.settling) - m_zero);
+            reading.value = std::max(0.0, reading.value - expected);
+            reading.below += std::min(reading.value, expected);
+            reading.above += expected;
+            harm.lastingShare = harm.lastingShare > 2 * healthy ? harm.lastingShare - healthy : 0;
+        }
         if (harm.lastingShare == 0)
         {
             return reading;
         }
-        const double passing =
-            metric.unit == "ms" ? Milliseconds(harm.passing) : ToSeconds(harm.passing);
+        const double passing = perSecond * ToSeconds(harm.passing);
         reading.unbounded = Unbounded::LASTING;
         reading.severity = harm.lastingShare;
         reading.since = std::max(0.0, ToSeconds(harm.since - m_zero));
@@ -247,7 +268,8 @@ class MetricReader
     {
         if (value == FAILED_LATENCY)
         {
-            return {.unbounded = Unbounded::FAILED, .severity = 1};
+            return {.unbounded = m_run.facts.bottleneck ? Unbounded::OVERLOADED : Unbounded::FAILED,
+                    .severity = 1};
         }
         const auto keys = Keys(path);
         const auto& statistic = keys.back();

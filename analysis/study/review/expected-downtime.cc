@@ -190,6 +190,19 @@ ExpectedDowntimeOf(const ReviewedLayout& layout, std::size_t replications)
             total.value += minutes;
         }
     }
+    // Every member leads equally often.
+    const auto& healthy = layout.healthy.trials;
+    for (const auto i : healthy)
+    {
+        const auto& trial = layout.trials[i];
+        const double minutes =
+            trial.effect.noCommitShare * MINUTES_PER_YEAR / static_cast<double>(healthy.size());
+        if (minutes > 0)
+        {
+            downtime.minutes["Elections without a failure"] += minutes;
+            downtime.totals[trial.replication].value += minutes * static_cast<double>(replications);
+        }
+    }
     return downtime;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/review/failure-run.h"
 
+#include "analysis/results/downtime.h"
 #include "analysis/results/fault-warnings.h"
 #include "helper/scenario/scenario.h"
 
@@ -98,6 +99,8 @@ EffectOf(const FailureRun& run)
     AddApiServers(timelines, effect);
     effect.outcome = OutcomeOf(facts, effect.outcome);
     effect.outageMs = Milliseconds(facts.outcomes.value().writes.Total());
+    effect.noCommitShare =
+        facts.faults.empty() ? HarmOfHealthyRun(facts).value_or(HealthyHarm()).noCommit : 0;
     effect.leader = facts.leader;
     effect.seconds = run.length / 1s;
     effect.readings = ReadingsOf(run.summary).byPath;

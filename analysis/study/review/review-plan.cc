@@ -2,8 +2,8 @@
 #include "analysis/study/review/review-plan.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/overload.h"
 #include "analysis/results/phases.h"
+#include "analysis/results/run-length.h"
 #include "analysis/study/review/symmetry.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
@@ -27,8 +27,6 @@ constexpr std::size_t MOST_TRIALS = 50'000;
 constexpr double FOR_DEGRADED_MEAN = 50;
 constexpr double FOR_HEALTHY_MEAN = 200;
 constexpr double FOR_PERCENTILE = 2000;
-/// A window has at least so many bursts, however rare they are.
-constexpr double FEWEST_BURSTS = 4;
 /// An idle Kubernetes cluster writes about so often per second, mostly to renew leases.
 constexpr double KUBERNETES_RATE = 3;
 /// For the latency of requests that are rare.
@@ -63,7 +61,7 @@ Words
 WithoutReachableQuotas(const Scenario& written)
 {
     const auto added =
-        static_cast<std::uint64_t>(LongestRun(written)) * written.workload.valueSize.bytes;
+        static_cast<std::uint64_t>(MostRequestsOfStage(written)) * written.workload.valueSize.bytes;
     Words settings;
     const auto remove = [&](const std::string& path, const MemberConfig& member) {
         const auto quota = member.quotaBackendBytes.bytes;
@@ -288,11 +286,8 @@ class LayoutPlanner
                 requests = FOR_PERCENTILE;
             }
         }
-        const auto& load = scenario.workload;
-        const double ofBursts =
-            load.burst > 1 ? FEWEST_BURSTS * static_cast<double>(load.burst) / load.rate : 0;
         return std::chrono::ceil<std::chrono::milliseconds>(
-            1s * std::clamp(std::max(requests / rate, ofBursts), 2.0, ToSeconds(LONGEST_WINDOW)));
+            1s * std::clamp(requests / rate, 2.0, ToSeconds(LONGEST_WINDOW)));
     }
 
     ReviewedLayout& m_layout;

@@ -198,6 +198,8 @@ class WorldMaker
         workload.rate = WORLD_RATE / static_cast<double>(clients);
         workload.count = REQUESTS / clients;
         workload.warmup = 0;
+        workload.tied =
+            true; // So that `run` repeats it, and every API server goes on meeting the faults.
         workload.watchers = m_scenario.seed % 2 == 0 ? 3 : 0;
     }
 

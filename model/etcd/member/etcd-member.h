@@ -113,10 +113,11 @@ class EtcdMember : public Application
     void SetConfig(const MemberConfig& config);
     const MemberConfig& GetConfig() const;
 
-    /// From now on, the database may grow beyond its quota. An alarm that is raised stays.
-    void SuspendQuota()
+    /// From now on, the database may exceed its quota by so many bytes, or by any amount if that is
+    /// unset. An alarm that is raised stays.
+    void AllowBeyondQuota(std::optional<std::uint64_t> bytes)
     {
-        m_config.isQuotaSuspended = true;
+        m_config.beyondQuota = bytes;
     }
 
     /// Set MemberSetup::namesLeader, before the application starts.

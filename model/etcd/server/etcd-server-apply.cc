@@ -291,8 +291,8 @@ bool
 EtcdServer::HasRoomFor(const Request& request) const
 {
     const auto quota = m_config.quotaBackendBytes.bytes;
-    const auto cost = quota == 0 || m_config.isQuotaSuspended ? 0 : SpaceCost(request);
-    return cost == 0 || m_store.FileBytes() + cost < quota;
+    const auto cost = quota == 0 || !m_config.beyondQuota ? 0 : SpaceCost(request);
+    return cost == 0 || m_store.FileBytes() + cost < quota + *m_config.beyondQuota;
 }
 
 void

@@ -50,6 +50,8 @@ TEST(RunUntil, TheRunIsTheOneWithThatCount)
         ASSERT_TRUE(until.met) << setting;
         EXPECT_LT(until.requests, 9000U) << setting;
         scenario.until.reset();
+        scenario.automatic.reset();
+        scenario.workload.warmup = early.warmup / scenario.ClientNodes().size();
         scenario.workload.count = until.requests;
         EXPECT_EQ(SummaryText(early), SummaryText(MakeSummary(RunScenario(scenario)))) << setting;
     }
