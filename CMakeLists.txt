@@ -15,7 +15,8 @@ set(ETCDLAB_PURE_FOLDERS
     model/base model/distribution model/raft model/storage model/etcd/store model/etcd/wire model/etcd/cpu model/etcd/metrics model/transport/balancer
     model/proxy/target-policy model/leader-policy model/workload model/fault model/monitoring/exposition model/kubernetes/api
     model/kubernetes/profile helper/scenario helper/scenario/migrate helper/topology
-    analysis/results analysis/check analysis/metric)
+    analysis/results analysis/results/numbers analysis/results/outages analysis/results/length analysis/results/warnings
+    analysis/results/files analysis/check analysis/metric)
 set(ETCDLAB_SIMULATED_FOLDERS
     model/etcd model/etcd/peers model/etcd/server model/etcd/service model/etcd/member
     model/transport model/transport/grpc model/transport/message model/transport/tcp

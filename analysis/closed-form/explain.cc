@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/closed-form/explain.h"
 
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "model/base/contains.h"
 #include "model/base/policy.h"
 #include "model/workload/request-record.h"

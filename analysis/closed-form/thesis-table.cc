@@ -2,7 +2,7 @@
 #include "analysis/closed-form/thesis-table.h"
 
 #include "analysis/closed-form/scenario-form.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/stored/reference.h"
 #include "helper/ideal-member.h"
 #include "helper/scenario/read-scenario.h"

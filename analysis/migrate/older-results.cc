@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/migrate/older-results.h"
 
-#include "analysis/results/inferred-timelines.h"
+#include "analysis/results/outages/inferred-timelines.h"
 #include "analysis/results/phases.h"
 #include "model/base/contains.h"
 

@@ -2,7 +2,7 @@
 // An answer for people, as data. renderers.h writes it for a terminal, as Markdown or as HTML.
 #pragma once
 
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 
 #include <nlohmann/json.hpp>
 

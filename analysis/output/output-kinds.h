@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // How the files that commands generate begin. A command replaces only a file of the kind that it
-// writes (model/base/output-file.h). The files of a run are in analysis/results/result-files.cc.
+// writes (model/base/output-file.h). The files of a run are in analysis/results/files/result-files.cc.
 #pragma once
 
 #include "model/base/output-file.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/output/quoting.h"
 
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "model/base/file.h"
 
 #include <boost/algorithm/string/replace.hpp>

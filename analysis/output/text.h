@@ -5,8 +5,8 @@
 // FixedNumber, TrimmedNumber, SpokenTime, SpokenCount and others.
 #pragma once
 
-#include "analysis/results/headline.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/headline.h"
+#include "analysis/results/numbers/text.h"
 
 #include <algorithm>
 #include <fmt/core.h>

@@ -3,7 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/warning-words.h"
-#include "analysis/results/warnings.h"
+#include "analysis/results/warnings/warnings.h"
 
 namespace etcdlab::report
 {

@@ -3,7 +3,7 @@
 
 #include "analysis/output/html.h"
 #include "analysis/output/text.h"
-#include "analysis/results/result-tables.h"
+#include "analysis/results/files/result-tables.h"
 #include "model/base/json-text.h"
 
 namespace etcdlab::report

@@ -2,7 +2,7 @@
 #include "analysis/report/metric-words.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 #include "analysis/results/phases.h"
 
 #include <algorithm>

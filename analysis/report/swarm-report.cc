@@ -2,7 +2,7 @@
 #include "analysis/report/swarm-report.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/stored/own-program.h"
 
 #include <algorithm>

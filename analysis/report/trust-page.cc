@@ -3,7 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/real/emulatable.h"
-#include "analysis/results/statistics.h"
+#include "analysis/results/numbers/statistics.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
 

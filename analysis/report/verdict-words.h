@@ -2,7 +2,7 @@
 // The verdict on some variants in words, for `compare`, `sweep`, `plot`, reports and the web app.
 #pragma once
 
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 #include "analysis/study/metrics/verdict.h"
 
 #include <optional>

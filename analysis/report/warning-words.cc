@@ -2,7 +2,7 @@
 #include "analysis/report/warning-words.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/warnings.h"
+#include "analysis/results/warnings/warnings.h"
 #include "model/base/contains.h"
 
 #include <algorithm>

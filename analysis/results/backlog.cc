@@ -2,7 +2,7 @@
 #include "analysis/results/backlog.h"
 
 #include "analysis/results/measured-requests.h"
-#include "analysis/results/statistics.h"
+#include "analysis/results/numbers/statistics.h"
 #include "helper/scenario/scenario.h"
 #include "model/etcd/store/errors.h"
 

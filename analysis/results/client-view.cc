@@ -4,7 +4,7 @@
 #include "analysis/results/availability.h"
 #include "analysis/results/downtime.h"
 #include "analysis/results/measured-requests.h"
-#include "analysis/results/statistics.h"
+#include "analysis/results/numbers/statistics.h"
 #include "analysis/results/summary-visitor.h"
 
 #include <algorithm>

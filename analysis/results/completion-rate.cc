@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/completion-rate.h"
 
-#include "analysis/results/mean-interval.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/numbers/mean-interval.h"
 
 #include <algorithm>
 #include <map>

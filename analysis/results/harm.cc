@@ -2,7 +2,7 @@
 #include "analysis/results/harm.h"
 
 #include "analysis/results/downtime.h"
-#include "analysis/results/statistics.h"
+#include "analysis/results/numbers/statistics.h"
 #include "analysis/results/summary-visitor.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/kubernetes-summary.h"
 
+#include "analysis/results/numbers/text.h"
 #include "analysis/results/summary-visitor.h"
-#include "analysis/results/text.h"
 
 #include <algorithm>
 #include <cmath>

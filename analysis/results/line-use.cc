@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/line-use.h"
 
+#include "analysis/results/numbers/statistics.h"
 #include "analysis/results/run-result.h"
-#include "analysis/results/statistics.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,8 +2,8 @@
 // What the analyses of a run ask about its requests.
 #pragma once
 
+#include "analysis/results/numbers/statistics.h"
 #include "analysis/results/outcomes.h"
-#include "analysis/results/statistics.h"
 
 #include <optional>
 #include <span>

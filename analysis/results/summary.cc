@@ -298,7 +298,7 @@ DescribeRequests(SummaryVisitor& v, Summary& s)
     v.Field({"throughput_per_s",
              "1/s",
              "successful requests per second of all API servers, [excluding ramp-up and "
-             "drain](results.md#steady-state)"},
+             "drain](results.md#the-length-of-a-run)"},
             s.throughputPerSecond);
     v.Field({"offered_per_s",
              "1/s",
@@ -391,7 +391,7 @@ Describe(SummaryVisitor& v, Summary& s)
             f.bottleneck);
     v.Field({"control_run",
              "",
-             "present if `bottleneck` is that of a [control run](results.md#steady-state). "
+             "present if `bottleneck` is that of a [control run](results.md#the-length-of-a-run). "
              "Otherwise it describes the whole run, including any faults"},
             f.hadControlRun,
             OnlyIf(f.hadControlRun));

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "analysis/results/kubernetes-summary.h"
+#include "analysis/results/numbers/statistics.h"
 #include "analysis/results/run-result.h"
-#include "analysis/results/statistics.h"
 #include "model/base/file.h"
 
 #include <nlohmann/json.hpp>

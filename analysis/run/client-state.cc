@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/client-state.h"
 
-#include "analysis/results/statistics.h"
+#include "analysis/results/numbers/statistics.h"
 #include "model/kubernetes/api-server/component-client.h"
 
 #include <algorithm>

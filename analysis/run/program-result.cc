@@ -2,12 +2,12 @@
 #include "analysis/run/program-result.h"
 
 #include "analysis/results/completion-rate.h"
-#include "analysis/results/fault-warnings.h"
-#include "analysis/results/headline.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/numbers/headline.h"
+#include "analysis/results/numbers/text.h"
+#include "analysis/results/outages/fault-warnings.h"
 #include "analysis/results/summary.h"
-#include "analysis/results/text.h"
-#include "analysis/results/warnings.h"
+#include "analysis/results/warnings/warnings.h"
 #include "model/base/contains.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/result-helper.h"
 
-#include "analysis/results/result-files.h"
+#include "analysis/results/files/result-files.h"
 #include "analysis/run/program-result.h"
 #include "analysis/run/run-collector.h"
 #include "helper/program/installation.h"

@@ -2,10 +2,10 @@
 #include "analysis/run/run-collector.h"
 
 #include "analysis/results/build-commit.h"
-#include "analysis/results/fault-table.h"
-#include "analysis/results/fault-warnings.h"
 #include "analysis/results/kubernetes-summary.h"
-#include "analysis/results/outages.h"
+#include "analysis/results/outages/fault-table.h"
+#include "analysis/results/outages/fault-warnings.h"
+#include "analysis/results/outages/outages.h"
 #include "analysis/run/catch-up-monitor.h"
 #include "analysis/run/link-traffic.h"
 #include "analysis/run/load-router.h"

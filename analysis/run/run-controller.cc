@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/run-controller.h"
 
+#include "analysis/results/length/run-length.h"
 #include "analysis/results/measured-requests.h"
-#include "analysis/results/run-length.h"
 #include "analysis/run/run-collector.h"
 #include "model/simulator/clock.h"
 

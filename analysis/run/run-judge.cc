@@ -2,7 +2,7 @@
 #include "analysis/run/run-judge.h"
 
 #include "analysis/check/record.h"
-#include "analysis/results/fault-table.h"
+#include "analysis/results/outages/fault-table.h"
 #include "analysis/run/run-outcomes.h"
 #include "model/etcd/member/restored-snapshot.h"
 #include "model/simulator/clock.h"

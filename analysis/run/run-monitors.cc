@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/run-monitors.h"
 
-#include "analysis/results/loss-limit.h"
-#include "analysis/results/overload.h"
-#include "analysis/results/statistics.h"
+#include "analysis/results/length/loss-limit.h"
+#include "analysis/results/length/overload.h"
+#include "analysis/results/numbers/statistics.h"
 #include "helper/scenario/round-trips.h"
 #include "model/base/contains.h"
 #include "model/simulator/clock.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/run-recorder.h"
 
-#include "analysis/results/fault-table.h"
+#include "analysis/results/outages/fault-table.h"
 #include "analysis/run/logged-faults.h"
 #include "helper/message-names.h"
 #include "model/etcd/wire/wire-size.h"

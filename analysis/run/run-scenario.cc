@@ -3,7 +3,7 @@
 
 #include "analysis/results/downtime.h"
 #include "analysis/results/measured-requests.h"
-#include "analysis/results/warnings.h"
+#include "analysis/results/warnings/warnings.h"
 #include "analysis/run/out-of-memory.h"
 #include "analysis/run/run-collector.h"
 #include "analysis/run/run-controller.h"

@@ -2,10 +2,10 @@
 // Runs a scenario and saves its results.
 #pragma once
 
+#include "analysis/results/files/save-run.h"
 #include "analysis/results/run-course.h"
 #include "analysis/results/run-log.h"
 #include "analysis/results/run-result.h"
-#include "analysis/results/save-run.h"
 #include "helper/scenario/scenario.h"
 #include "model/base/errors.h"
 #include "model/transport/logging-network.h"

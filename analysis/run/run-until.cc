@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/run-until.h"
 
-#include "analysis/results/ending-early.h"
+#include "analysis/results/length/ending-early.h"
 
 #include <algorithm>
 #include <cmath>

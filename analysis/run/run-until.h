@@ -2,7 +2,7 @@
 // Ends a run when its latencies are known well enough.
 #pragma once
 
-#include "analysis/results/known-latency.h"
+#include "analysis/results/length/known-latency.h"
 #include "analysis/results/run-result.h"
 #include "helper/world.h"
 

@@ -13,7 +13,7 @@
 #pragma once
 
 #include "analysis/results/harm.h"
-#include "analysis/results/horizon.h"
+#include "analysis/results/length/horizon.h"
 #include "analysis/run/catch-up-monitor.h"
 #include "analysis/run/load-log.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/timeline-observer.h"
 
-#include "analysis/results/fault-table.h"
-#include "analysis/results/statistics.h"
+#include "analysis/results/numbers/statistics.h"
+#include "analysis/results/outages/fault-table.h"
 #include "analysis/run/leader-history.h"
 #include "helper/scenario/control-plane.h"
 #include "model/simulator/clock.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Compares measured figures with simulated ones.
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/stored/reference.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/stored/run-figures.h"
 
-#include "analysis/results/result-tables.h"
+#include "analysis/results/files/result-tables.h"
 #include "analysis/results/summary.h"
 #include "helper/scenario/document.h"
 #include "model/base/json-text.h"

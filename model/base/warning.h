@@ -9,7 +9,7 @@ namespace etcdlab
 
 struct Warning
 {
-    std::string code;    //!< Stable: "too-short". analysis/results/warnings.cc lists them.
+    std::string code;    //!< Stable: "too-short". analysis/results/warnings/warnings.cc lists them.
     std::string message; //!< For people: a clause without a full stop.
     bool operator==(const Warning&) const = default;
 };

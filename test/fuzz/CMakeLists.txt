@@ -24,7 +24,8 @@ find_library(YAML_LIBRARY yaml REQUIRED)
 file(GLOB sources CONFIGURE_DEPENDS ${root}/model/base/*.cc ${root}/model/fault/*.cc ${root}/model/transport/balancer/*.cc
      ${root}/model/proxy/target-policy/*.cc ${root}/model/workload/*.cc ${root}/helper/scenario/*.cc ${root}/helper/topology/*.cc
      ${root}/analysis/real/import/*.cc ${root}/analysis/input/rtt/*.cc ${root}/analysis/yaml/*.cc ${root}/analysis/input/*.cc
-     ${root}/helper/scenario/migrate/*.cc ${root}/analysis/results/*.cc ${root}/analysis/stored/*.cc ${root}/model/leader-policy/*.cc)
+     ${root}/helper/scenario/migrate/*.cc ${root}/analysis/results/*.cc ${root}/analysis/results/*/*.cc
+     ${root}/analysis/stored/*.cc ${root}/model/leader-policy/*.cc)
 list(FILTER sources EXCLUDE REGEX /diagnosis[.]cc$) # it simulates
 foreach(file
         model/etcd/wire/replay-log model/etcd/wire/wire-size

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A sweep on a real Slurm: one machine that is controller and node at once.
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "test/hostile-text.h"
 #include "test/system/files.h"
 

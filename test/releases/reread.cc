@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Prints what the readers make of a saved result, as a JSON object with the text of each file: reread DIRECTORY
 #include "analysis/report/run/reported-run.h"
-#include "analysis/results/result-tables.h"
+#include "analysis/results/files/result-tables.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What reports contain. test/page/reports.py opens them in a browser.
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 #include "test/system/program-fixture.h"
 
 #include <nlohmann/json.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Ordinary questions whose results are easy to get wrong. Most tests have a second input of the same class.
 #include "analysis/closed-form/scenario-form.h"
-#include "analysis/results/warnings.h"
+#include "analysis/results/warnings/warnings.h"
 #include "test/system/cases.h"
 #include "test/system/program-fixture.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What `compare`, `sweep`, `plot` and `report` conclude from scenarios whose right verdict follows from their RTTs.
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "test/system/cases.h"
 #include "test/system/program-fixture.h"
 

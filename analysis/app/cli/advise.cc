@@ -8,7 +8,7 @@
 #include "analysis/report/advice/remarks.h"
 #include "analysis/report/advice/timers-report.h"
 #include "analysis/report/compare/clients-report.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/yaml/scenario-file.h"

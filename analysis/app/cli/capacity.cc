@@ -7,7 +7,7 @@
 #include "analysis/output/renderers.h"
 #include "analysis/report/capacity-report.h"
 #include "analysis/report/run/run-text.h"
-#include "analysis/results/save-run.h"
+#include "analysis/results/files/save-run.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/read-scenario.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab check: checks scenarios without running them.
 #include "analysis/app/cli/commands.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/study/advise/advise.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/checks.h"

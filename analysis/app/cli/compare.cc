@@ -8,7 +8,7 @@
 #include "analysis/report/compare/measured-report.h"
 #include "analysis/report/review/objective-check.h"
 #include "analysis/report/run/run-text.h"
-#include "analysis/results/save-run.h"
+#include "analysis/results/files/save-run.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/trust/observe.h"

@@ -11,9 +11,9 @@
 #include "analysis/real/emulate/side-by-side.h"
 #include "analysis/report/emulation-report.h"
 #include "analysis/report/run/run-text.h"
-#include "analysis/results/result-files.h"
+#include "analysis/results/files/result-files.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/results/summary.h"
-#include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"
 

@@ -8,7 +8,7 @@ set(needed
     "model/transport/(grpc/|tcp/)?[^/]+" "model/transport/balancer/(round-robin|pick-first)" "model/workload/(workload|mix)"
     "helper/(plain-world|build-network|unreachable-members|etcd-cluster-helper|kv-client-helper|tcp-proxy-helper|topology/.+)"
     "helper/attribute-defaults"
-    "analysis/results/text" "analysis/stored/reference" "analysis/closed-form/(closed-form|scenario-form|message-sizes|thesis-table)"
+    "analysis/results/numbers/text" "analysis/stored/reference" "analysis/closed-form/(closed-form|scenario-form|message-sizes|thesis-table)"
     # The reader of scenarios. It also checks their faults and profiles.
     "helper/scenario/(read-.+|.*document|layers|json-reader|leaf-reader|.*check.*|composed-names|modelled-versions)"
     "helper/scenario/(scenario|scenario-network|document-format|string-settings|migrate/.+|shipped|round-trips|trace-cells|distribution)"

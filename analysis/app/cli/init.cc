@@ -2,7 +2,7 @@
 // etcdlab init: writes a starter scenario.
 #include "analysis/app/cli/commands.h"
 #include "analysis/output/text.h"
-#include "analysis/results/save-run.h"
+#include "analysis/results/files/save-run.h"
 #include "analysis/study/advise/starter.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/output-file.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Only `etcdlab::main` has this file. It identifies the user's code, so that results of two versions are not mixed.
 #include "analysis/output/checksum.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/stored/own-program.h"
 
 #include <cerrno>

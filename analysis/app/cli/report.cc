@@ -11,7 +11,7 @@
 #include "analysis/report/review/review-report.h"
 #include "analysis/report/run/run-report.h"
 #include "analysis/report/sweep/sweep-report.h"
-#include "analysis/results/result-files.h"
+#include "analysis/results/files/result-files.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "analysis/study/sweep/store.h"

@@ -2,7 +2,7 @@
 // etcdlab reproduce: repeats the thesis' comparison, beside simulated and measured latencies.
 #include "analysis/app/cli/commands.h"
 #include "analysis/closed-form/thesis-table.h"
-#include "analysis/results/save-run.h"
+#include "analysis/results/files/save-run.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"

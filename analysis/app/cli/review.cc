@@ -4,7 +4,7 @@
 #include "analysis/output/output-kinds.h"
 #include "analysis/report/review/review-json.h"
 #include "analysis/report/review/review-report.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/batch/batch.h"
 #include "model/base/json-text.h"

@@ -5,7 +5,7 @@
 #include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/report/sweep/sweep-table.h"
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/simulator/ns3-simulator.h"

@@ -20,8 +20,8 @@
 #include "analysis/report/variant-table.h"
 #include "analysis/report/verdict-words.h"
 #include "analysis/report/warning-words.h"
+#include "analysis/results/length/steady-state.h"
 #include "analysis/results/phases.h"
-#include "analysis/results/steady-state.h"
 #include "analysis/study/sweep/usual-metrics.h"
 #include "model/base/json-text.h"
 

@@ -2,7 +2,7 @@
 #include "analysis/output/ladder/film.h"
 
 #include "analysis/output/ladder/topology-drawing.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "model/base/contains.h"
 #include "model/base/errors.h"
 

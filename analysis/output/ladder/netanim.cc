@@ -3,7 +3,7 @@
 
 #include "analysis/output/html.h"
 #include "analysis/output/ladder/topology-drawing.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 
 #include <map>
 #include <utility>

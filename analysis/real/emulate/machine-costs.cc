@@ -2,8 +2,8 @@
 #include "analysis/real/emulate/machine-costs.h"
 
 #include "analysis/process/subprocess.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/results/summary.h"
-#include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
 #include "model/base/errors.h"
 #include "model/storage/sync-times.h"

@@ -7,7 +7,7 @@
 #include "analysis/report/advice/verdicts.h"
 #include "analysis/report/compare/clients-report.h"
 #include "analysis/report/warning-words.h"
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 #include "analysis/study/advise/kubernetes-outage.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/report/advice/verdicts.h"
 #include "analysis/report/warning-words.h"
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 #include "model/base/precondition.h"
 #include "model/raft/quorum-rule.h"
 

@@ -4,7 +4,7 @@
 #include "analysis/migrate/older-results.h"
 #include "analysis/report/compare/comparison-report.h"
 #include "analysis/report/verdict-words.h"
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 #include "analysis/study/compare/figures.h"
 
 #include <algorithm>

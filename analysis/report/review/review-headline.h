@@ -2,7 +2,7 @@
 // The verdict of a review: the layouts that meet the objectives, or else a winner, or else the trade-off.
 #pragma once
 
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 #include "analysis/study/review/scorecard.h"
 
 #include <array>

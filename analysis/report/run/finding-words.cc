@@ -4,9 +4,9 @@
 #include "analysis/output/text.h"
 #include "analysis/report/run/kubernetes-words.h"
 #include "analysis/report/run/run-clock.h"
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 #include "analysis/results/phases.h"
-#include "analysis/results/warnings.h"
+#include "analysis/results/warnings/warnings.h"
 #include "analysis/study/compare/figures.h"
 
 #include <algorithm>

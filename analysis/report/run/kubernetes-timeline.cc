@@ -4,8 +4,8 @@
 #include "analysis/output/text.h"
 #include "analysis/report/run/fault-words.h"
 #include "analysis/report/run/kubernetes-words.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/results/phases.h"
-#include "analysis/results/text.h"
 
 #include <algorithm>
 #include <set>

@@ -3,7 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/run/fault-words.h"
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 #include "model/base/contains.h"
 
 #include <algorithm>

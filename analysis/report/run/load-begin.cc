@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/report/run/load-begin.h"
 
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 
 namespace etcdlab
 {

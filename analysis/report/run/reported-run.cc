@@ -3,9 +3,9 @@
 
 #include "analysis/migrate/older-results.h"
 #include "analysis/report/run/run-clock.h"
+#include "analysis/results/files/result-files.h"
+#include "analysis/results/files/result-tables.h"
 #include "analysis/results/json-node.h"
-#include "analysis/results/result-files.h"
-#include "analysis/results/result-tables.h"
 #include "analysis/stored/replications.h"
 #include "analysis/stored/saved-scenario.h"
 #include "analysis/study/sweep/run-row.h"

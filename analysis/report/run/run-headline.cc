@@ -6,8 +6,8 @@
 #include "analysis/report/run/finding-words.h"
 #include "analysis/report/run/kubernetes-words.h"
 #include "analysis/report/run/line-parts.h"
-#include "analysis/results/outages.h"
-#include "analysis/results/warnings.h"
+#include "analysis/results/outages/outages.h"
+#include "analysis/results/warnings/warnings.h"
 #include "analysis/study/compare/figures.h"
 #include "model/fault/fault-traits.h"
 

@@ -2,7 +2,7 @@
 // The most important thing that happened in a run.
 #pragma once
 
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 #include "analysis/results/summary.h"
 
 #include <vector>

@@ -12,7 +12,7 @@
 #include "analysis/report/variant-table.h"
 #include "analysis/report/verdict-words.h"
 #include "analysis/report/warning-words.h"
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 #include "analysis/results/phases.h"
 #include "helper/scenario/migrate/older-defaults.h"
 #include "model/base/precondition.h"

@@ -6,8 +6,8 @@
 #include "analysis/report/run/finding-words.h"
 #include "analysis/report/run/kubernetes-words.h"
 #include "analysis/report/run/run-clock.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/results/phases.h"
-#include "analysis/results/text.h"
 
 #include <algorithm>
 #include <array>

@@ -2,8 +2,8 @@
 // The sentence with which `sweep` and the report of a sweep begin.
 #pragma once
 
-#include "analysis/results/headline.h"
-#include "analysis/results/warnings.h"
+#include "analysis/results/numbers/headline.h"
+#include "analysis/results/warnings/warnings.h"
 #include "analysis/study/sweep/reported-sweep.h"
 
 namespace etcdlab::report

@@ -4,7 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/report/variant-table.h"
 #include "analysis/report/warning-words.h"
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 
 #include <algorithm>
 #include <cmath>

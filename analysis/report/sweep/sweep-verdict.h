@@ -2,7 +2,7 @@
 // The verdict on a sweep's variants under each choice of its other parameters, and where it changes.
 #pragma once
 
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 #include "analysis/study/sweep/sweep-metrics.h"
 
 #include <optional>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/advice.h"
 
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 #include "model/base/precondition.h"
 
 #include <algorithm>

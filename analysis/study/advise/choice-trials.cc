@@ -2,7 +2,7 @@
 #include "analysis/study/advise/choice-trials.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/ending-early.h"
+#include "analysis/results/length/ending-early.h"
 #include "analysis/results/phases.h"
 #include "analysis/study/review/failure-run.h"
 #include "model/base/contains.h"

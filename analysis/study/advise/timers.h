@@ -2,7 +2,7 @@
 // Finds the heartbeat interval and election timeout of a cluster by simulation.
 #pragma once
 
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 #include "analysis/study/advise/spurious-elections.h"
 #include "analysis/study/batch/simulator.h"
 #include "helper/scenario/scenario.h"

@@ -2,9 +2,9 @@
 #include "analysis/study/capacity/capacity.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/loss-limit.h"
+#include "analysis/results/length/loss-limit.h"
+#include "analysis/results/length/overload.h"
 #include "analysis/results/measured-requests.h"
-#include "analysis/results/overload.h"
 #include "model/base/errors.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 #include "analysis/study/compare/compare.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/result-files.h"
-#include "analysis/results/save-run.h"
+#include "analysis/results/files/result-files.h"
+#include "analysis/results/files/save-run.h"
 #include "analysis/stored/own-program.h"
 #include "analysis/stored/replications.h"
 #include "analysis/stored/saved-scenario.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/lab-task.h"
 
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "helper/scenario/shipped.h"
 #include "model/base/contains.h"
 #include "model/base/file.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/lab/lab.h"
 
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/study/lab/typed-answers.h"
 #include "helper/scenario/document.h"
 #include "model/base/json-text.h"

@@ -3,7 +3,7 @@
 
 #include "analysis/output/checksum.h"
 #include "analysis/output/ladder/topology-drawing.h"
-#include "analysis/results/ending-early.h"
+#include "analysis/results/length/ending-early.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/lab/typed-answers.h"
 #include "analysis/study/sweep/expression.h"

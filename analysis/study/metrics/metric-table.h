@@ -3,7 +3,7 @@
 // labels and units. To add a metric, give summary.json its value, and add a row in metric-table.cc.
 #pragma once
 
-#include "analysis/results/metric-group.h"
+#include "analysis/results/warnings/metric-group.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/metrics/paired-interval.h"
 
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 
 #include <algorithm>
 #include <cmath>

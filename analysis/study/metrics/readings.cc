@@ -2,8 +2,8 @@
 #include "analysis/study/metrics/readings.h"
 
 #include "analysis/results/downtime.h"
+#include "analysis/results/length/steady-state.h"
 #include "analysis/results/phases.h"
-#include "analysis/results/steady-state.h"
 #include "helper/scenario/document.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 #include "analysis/study/review/review-plan.h"
 
 #include "analysis/output/text.h"
+#include "analysis/results/length/run-length.h"
 #include "analysis/results/phases.h"
-#include "analysis/results/run-length.h"
 #include "analysis/study/review/symmetry.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/simulator/ns3-simulator.h"
 
-#include "analysis/results/fault-table.h"
+#include "analysis/results/outages/fault-table.h"
 #include "analysis/run/leader-history.h"
 #include "analysis/run/run-judge.h"
 #include "analysis/run/run-scenario.h"

@@ -2,8 +2,8 @@
 #include "analysis/study/sweep/cdf-plot.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/headline.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/numbers/headline.h"
 #include "analysis/study/sweep/plot-axes.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"

@@ -2,7 +2,7 @@
 #include "analysis/study/sweep/plot-baseline.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 #include "analysis/study/sweep/plot-axes.h"
 #include "model/base/errors.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/reported-sweep.h"
 
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 #include "model/base/json-text.h"
 
 #include <algorithm>

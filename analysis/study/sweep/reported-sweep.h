@@ -2,7 +2,7 @@
 // The results of a sweep for a report.
 #pragma once
 
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/task.h"
 #include "analysis/study/metrics/paired-interval.h"

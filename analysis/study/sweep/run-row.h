@@ -2,7 +2,7 @@
 // A run's row in the results of a sweep.
 #pragma once
 
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/study/batch/task.h"
 #include "analysis/study/sweep/schedule.h"
 

@@ -3,7 +3,7 @@
 
 #include "analysis/migrate/older-results.h"
 #include "analysis/output/text.h"
-#include "analysis/results/result-tables.h"
+#include "analysis/results/files/result-tables.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/missing-runs.h"
 #include "analysis/study/sweep/points.h"

@@ -2,8 +2,8 @@
 #include "analysis/study/sweep/sweep-plot.h"
 
 #include "analysis/output/text.h"
-#include "analysis/results/headline.h"
-#include "analysis/results/warnings.h"
+#include "analysis/results/numbers/headline.h"
+#include "analysis/results/warnings/warnings.h"
 #include "analysis/study/sweep/plot-axes.h"
 #include "analysis/study/sweep/plot-baseline.h"
 #include "analysis/study/sweep/sweep-view.h"

@@ -3,7 +3,7 @@
 
 #include "analysis/input/plan-reader.h"
 #include "analysis/input/setting-step.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/stored/run-figures.h"
 #include "model/base/units.h"
 

@@ -2,7 +2,7 @@
 // Costs in the thesis' topology. Round trips from api: e1 250, e2 50, e3 110 ms. e1-e2 is 300 ms,
 // the other two are 160 ms.
 #include "analysis/closed-form/explain.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include "analysis/output/figure.h"
 #include "analysis/output/quoting.h"
 #include "analysis/process/subprocess.h"
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "analysis/study/sweep/shards.h"
 #include "model/base/file.h"
 #include "test/hostile-text.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Names of any kind keep columns aligned, and are no formula.
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What follows from the descriptions of results: the same is read as was written, and the manual.
-#include "analysis/results/result-tables.h"
+#include "analysis/results/files/result-tables.h"
 #include "analysis/results/summary-visitor.h"
 
 #include <gtest/gtest.h>

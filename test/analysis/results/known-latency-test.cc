@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/known-latency.h"
+#include "analysis/results/length/known-latency.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/result-tables.h"
+#include "analysis/results/files/result-tables.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Confidence intervals: by hand, and how often they hold the truth.
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 #include "analysis/study/sweep/schedule.h"
 
 #include <boost/random/gamma_distribution.hpp>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Outcomes of runs, worked out by hand.
+#include "analysis/results/outages/request-gaps.h"
 #include "analysis/results/outcomes.h"
-#include "analysis/results/request-gaps.h"
 
 #include <gtest/gtest.h>
 

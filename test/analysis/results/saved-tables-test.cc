@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A table reads as the clean one, however it was saved. What is doubtful or too large is told.
 #include "analysis/input/rtt/rtt-samples.h"
-#include "analysis/results/result-tables.h"
+#include "analysis/results/files/result-tables.h"
 #include "analysis/results/summary.h"
 #include "helper/scenario/document.h"
 #include "model/base/errors.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/result-files.h"
+#include "analysis/results/files/result-files.h"
 #include "analysis/results/summary.h"
 #include "test/analysis/seed-scenario.h"
 #include "test/thrown.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Runs that end when they know enough.
-#include "analysis/results/ending-early.h"
+#include "analysis/results/length/ending-early.h"
 #include "analysis/results/summary.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"

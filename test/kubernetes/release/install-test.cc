@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Installs of kube-prometheus-stack as scenarios run them, against the run that was measured on real programs
 // (kube-apiserver, controller manager, scheduler 1.20.2, etcd 3.4.23, helm's client; two releases at once, 210 ms).
+#include "analysis/results/numbers/text.h"
 #include "analysis/results/summary.h"
-#include "analysis/results/text.h"
 #include "analysis/run/run-scenario.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/world.h"

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "analysis/report/run/reported-run.h"
-#include "analysis/results/inferred-timelines.h"
-#include "analysis/results/request-gaps.h"
+#include "analysis/results/outages/inferred-timelines.h"
+#include "analysis/results/outages/request-gaps.h"
 
 #include <functional>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/horizon.h"
+#include "analysis/results/length/horizon.h"
 
 #include "analysis/results/backlog.h"
 #include "model/kubernetes/versions.h"

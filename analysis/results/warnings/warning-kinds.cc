@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The table of warnings: each one's code, the metrics that it affects, and its meaning.
-#include "analysis/results/warnings.h"
+#include "analysis/results/warnings/warnings.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/targets.h"
+#include "analysis/results/files/targets.h"
 
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 #include "model/base/json-text.h"
 
 #include <nlohmann/json.hpp>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/statistics.h"
+#include "analysis/results/numbers/statistics.h"
 
 #include "model/base/from-chars.h"
 

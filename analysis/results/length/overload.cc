@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/overload.h"
+#include "analysis/results/length/overload.h"
 
 #include "analysis/results/measured-requests.h"
 #include "model/raft/quorum-rule.h"

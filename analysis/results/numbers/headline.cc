@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 
 #include <algorithm>
 #include <cctype>

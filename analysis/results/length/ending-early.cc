@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/ending-early.h"
+#include "analysis/results/length/ending-early.h"
 
 namespace etcdlab
 {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/steady-state.h"
+#include "analysis/results/length/steady-state.h"
 
 #include "analysis/results/completion-rate.h"
-#include "analysis/results/ending-early.h"
+#include "analysis/results/length/ending-early.h"
+#include "analysis/results/length/series.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/numbers/statistics.h"
 #include "analysis/results/phases.h"
-#include "analysis/results/series.h"
-#include "analysis/results/statistics.h"
 #include "model/storage/sync-times.h"
 
 #include <algorithm>

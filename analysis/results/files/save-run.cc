@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/save-run.h"
+#include "analysis/results/files/save-run.h"
 
-#include "analysis/results/result-files.h"
-#include "analysis/results/warnings.h"
+#include "analysis/results/files/result-files.h"
+#include "analysis/results/warnings/warnings.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <iostream>

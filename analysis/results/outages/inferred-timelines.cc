@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/inferred-timelines.h"
+#include "analysis/results/outages/inferred-timelines.h"
 
-#include "analysis/results/outages.h"
+#include "analysis/results/outages/outages.h"
 
 #include <algorithm>
 #include <set>

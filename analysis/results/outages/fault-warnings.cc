@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/fault-warnings.h"
+#include "analysis/results/outages/fault-warnings.h"
 
-#include "analysis/results/headline.h"
-#include "analysis/results/outages.h"
+#include "analysis/results/numbers/headline.h"
+#include "analysis/results/outages/outages.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/load-warnings.h"
+#include "analysis/results/warnings/load-warnings.h"
 
 #include "analysis/results/measured-requests.h"
 

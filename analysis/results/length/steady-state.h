@@ -2,7 +2,7 @@
 // Measures the steady state of a run: its throughput, how precise its statistics are, and what is in the way.
 #pragma once
 
-#include "analysis/results/overload.h"
+#include "analysis/results/length/overload.h"
 
 #include <string>
 #include <vector>

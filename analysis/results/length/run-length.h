@@ -7,7 +7,7 @@
 #pragma once
 
 #include "analysis/results/backlog.h"
-#include "analysis/results/steady-state.h"
+#include "analysis/results/length/steady-state.h"
 
 namespace etcdlab
 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/run-length.h"
+#include "analysis/results/length/run-length.h"
 
-#include "analysis/results/ending-early.h"
+#include "analysis/results/length/ending-early.h"
 #include "analysis/results/measured-requests.h"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 // The warnings about a result, and what their codes mean.
 #pragma once
 
-#include "analysis/results/metric-group.h"
-#include "analysis/results/steady-state.h"
+#include "analysis/results/length/steady-state.h"
+#include "analysis/results/warnings/metric-group.h"
 
 #include <span>
 #include <string>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/series.h"
+#include "analysis/results/length/series.h"
 
-#include "analysis/results/mean-interval.h"
-#include "analysis/results/statistics.h"
+#include "analysis/results/numbers/mean-interval.h"
+#include "analysis/results/numbers/statistics.h"
 
 #include <algorithm>
 #include <cmath>

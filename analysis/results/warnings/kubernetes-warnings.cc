@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/availability.h"
-#include "analysis/results/headline.h"
+#include "analysis/results/numbers/headline.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/fault-table.h"
+#include "analysis/results/outages/fault-table.h"
 
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 
 #include <algorithm>
 

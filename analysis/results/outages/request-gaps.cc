@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/request-gaps.h"
+#include "analysis/results/outages/request-gaps.h"
 
 #include "analysis/results/measured-requests.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/known-latency.h"
+#include "analysis/results/length/known-latency.h"
 
-#include "analysis/results/mean-interval.h"
-#include "analysis/results/statistics.h"
+#include "analysis/results/numbers/mean-interval.h"
+#include "analysis/results/numbers/statistics.h"
 
 #include <boost/math/distributions/normal.hpp>
 

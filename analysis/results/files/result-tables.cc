@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/result-tables.h"
+#include "analysis/results/files/result-tables.h"
 
+#include "analysis/results/files/table-visitors.h"
 #include "analysis/results/summary.h"
-#include "analysis/results/table-visitors.h"
 #include "model/base/errors.h"
 #include "model/storage/wal.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/result-files.h"
+#include "analysis/results/files/result-files.h"
 
-#include "analysis/results/result-tables.h"
+#include "analysis/results/files/result-tables.h"
+#include "analysis/results/files/targets.h"
 #include "analysis/results/summary.h"
-#include "analysis/results/targets.h"
 #include "model/base/output-file.h"
 
 #include <boost/crc.hpp>

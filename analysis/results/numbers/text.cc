@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/text.h"
+#include "analysis/results/numbers/text.h"
 
 #include <algorithm>
 #include <cmath>

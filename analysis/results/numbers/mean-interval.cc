@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/mean-interval.h"
+#include "analysis/results/numbers/mean-interval.h"
 
 #include <boost/math/distributions/students_t.hpp>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/results/outages.h"
+#include "analysis/results/outages/outages.h"
 
 #include "analysis/results/downtime.h"
-#include "analysis/results/fault-warnings.h"
-#include "analysis/results/inferred-timelines.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/outages/fault-warnings.h"
+#include "analysis/results/outages/inferred-timelines.h"
+#include "analysis/results/outages/request-gaps.h"
 #include "analysis/results/phases.h"
-#include "analysis/results/request-gaps.h"
 #include "model/base/contains.h"
 
 #include <algorithm>
