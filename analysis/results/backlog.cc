@@ -22,11 +22,11 @@ namespace
 
 /// At a lower slope, a backlog takes over a quarter of an hour to reach a second.
 constexpr double LEAST_SLOPE = 0.001;
-/// Chance does not keep up this slope for a long stretch.
+/// Chance does not keep up this slope for a long stretch, nor a lower one until the backlog is long.
 constexpr double RISING_SLOPE = 0.01;
-/// Larger batches do not make up for this one, once it has led to this latency.
+/// Larger batches do not make up for this one, once the backlog is long.
 constexpr double STEEP_SLOPE = 0.1;
-constexpr double STEEP_UNTIL_MS = 1000;
+constexpr double LONG_BACKLOG_MS = 1000;
 /// The fewest latencies that have distinct quartiles, and the fewest requests that make a backlog.
 constexpr std::size_t FEWEST_REQUESTS = 5;
 /// A stretch of so many latencies outlasts TCP's slow start, and replaces the requests in flight often enough.
@@ -60,14 +60,15 @@ TrendOfQueue(Thirds& latenciesMs, Window stretch, const Scenario& scenario)
         return Trend::STEADY;
     }
     const bool isLongEnough = stretch.Length() >= ShortestStretch(scenario);
-    const bool isSteep = median(last) > STEEP_UNTIL_MS &&
+    const bool isSteep = median(last) > LONG_BACKLOG_MS &&
                          std::min(median(middle) - median(first), median(last) - median(middle)) >
                              STEEP_SLOPE * thirdMs;
     const bool nearsTimeout =
         slope > 0 && 2 * median(last) > Milliseconds(scenario.member.RequestTimeout());
     return isLongEnough && (isSteep || nearsTimeout) ? Trend::OVERLOADED
-           : slope > RISING_SLOPE                    ? Trend::RISING
-                                                     : Trend::CHANGING;
+           : slope > RISING_SLOPE || (slope > 0 && median(last) > LONG_BACKLOG_MS)
+               ? Trend::RISING
+               : Trend::CHANGING;
 }
 
 struct ShedCount
@@ -87,7 +88,7 @@ struct ShedCount
     }
 };
 
-/// A timeout that is shorter than the unloaded latency fails the first requests as well, and is no overload.
+/// A client's timeout that is shorter than the unloaded latency fails the first requests as well, and is no overload.
 Trend
 TrendOfShedding(const ShedCount& atFirst, const std::array<ShedCount, 3>& thirds, bool isLongEnough)
 {
@@ -130,6 +131,7 @@ TrendOfBacklog(const Scenario& scenario, std::span<const SentRequest> requests, 
     {
         const auto [start, end] = request.time;
         if (auto& first = atFirst.at(request.isWrite);
+            scenario.client.timeout > Duration{0} &&
             first.all < static_cast<double>(WorkloadConfig().warmup))
         {
             first.Add(request);

@@ -25,6 +25,15 @@ Senders(const Scenario& scenario)
     return scenario.kubernetes ? 1 : std::ssize(scenario.ClientNodes());
 }
 
+/// The requests of a sender that begin together. Mostly that is one.
+struct Burst
+{
+    Duration start{0};
+    Duration end{0};
+    std::int64_t bad = 0;
+    std::int64_t all = 0;
+};
+
 /// The times that the bad requests stand for. Those of different senders overlap.
 /// @param end at which a request that still waits is given up
 std::vector<Window>
@@ -32,26 +41,33 @@ BadTimes(const Scenario& scenario, std::span<const SentRequest> requests, Durati
 {
     const auto deadline = scenario.deadline.value_or(DEFAULT_DEADLINE);
     std::vector<Window> times;
-    std::vector<const SentRequest*> latest(Senders(scenario));
+    std::vector<Burst> latest(Senders(scenario));
+    const auto close = [&times](const Burst& burst, Duration next) {
+        if (burst.bad > 0)
+        {
+            times.push_back(
+                {burst.start, burst.start + (next - burst.start) / burst.all * burst.bad});
+        }
+    };
     for (const auto& request : requests)
     {
-        const auto* previous = std::exchange(latest.at(request.sender), &request);
-        if (previous != nullptr && previous->IsBad(deadline))
+        auto& burst = latest.at(request.sender);
+        if (request.time.start > burst.start)
         {
-            times.push_back({previous->time.start, request.time.start});
+            close(std::exchange(burst, {request.time.start}), request.time.start);
         }
+        burst.end = std::max(burst.end, request.time.end);
+        burst.bad += request.IsBad(deadline) ? 1 : 0;
+        ++burst.all;
     }
     const double rate =
         scenario.kubernetes ? 1 / ToSeconds(kube::PROBE_INTERVAL) : scenario.workload.rate;
-    for (const auto* last : latest)
+    for (const auto& last : latest)
     {
-        if (last != nullptr && last->IsBad(deadline))
-        {
-            // A longer load would have sent its next request at this time.
-            const auto next = rate > 0 ? last->time.start + Duration(std::llround(1e9 / rate))
-                                       : std::min(last->time.end, end);
-            times.push_back({last->time.start, next});
-        }
+        // A longer load would have sent its next request at this time.
+        close(last,
+              rate > 0 ? last.start + last.all * Duration(std::llround(1e9 / rate))
+                       : std::min(last.end, end));
     }
     return times;
 }

@@ -86,7 +86,7 @@ EndOfOwnLoad(const Scenario& scenario,
         }
         return std::min(endOfAll, std::max(last, first + workload.duration));
     }
-    // With fewer requests, it hangs, its load has moved, or a program has stopped it.
+    // With fewer requests, it hangs, or a program has stopped it.
     return own.size() >= workload.count ? last : endOfAll;
 }
 
@@ -101,7 +101,8 @@ CompletionRate(const std::vector<RequestRecord>& requests)
 Throughput
 CompletionRate(const Scenario& scenario, const RunResult& result, const Window& load)
 {
-    if (scenario.kubernetes || scenario.workload.type.name != "mix")
+    if (scenario.kubernetes || scenario.workload.type.name != "mix" ||
+        (scenario.HasOpenLoop() && scenario.HasScheduledEvents()))
     {
         return CompletionRateIn(load, result.requests); // their clients share one load
     }

@@ -31,6 +31,13 @@ struct HealthyHarm
     bool operator==(const HealthyHarm&) const = default;
 };
 
+/// Whether a lasting share is more than that of the healthy cluster, which varies much between two runs.
+inline bool
+ExceedsHealthyShare(double lasting, double healthy)
+{
+    return lasting > 2 * healthy;
+}
+
 /// The time up to which totals of harm count.
 Duration HarmEnd(const std::optional<Settling>& settling);
 

@@ -324,7 +324,8 @@ RunCollector::CollectSettled(RunResult& result)
     const auto end =
         std::max(m_world.GetEnd(), facts.settling ? HarmEnd(facts.settling) : Duration{0});
     const auto reigns = m_outcomes.Reigns(std::max(end, m_timelines->LastChange()));
-    facts.timelines = m_timelines->Finish(reigns, end);
+    facts.timelines =
+        m_timelines->Finish(reigns, end, facts.settling.value_or(Settling()).lastHorizon);
     facts.faults = LoggedFaults(scenario, m_world.GetFaults());
     if (!result.requests.empty())
     {

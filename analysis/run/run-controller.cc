@@ -7,6 +7,7 @@
 #include "model/simulator/clock.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdlab
 {
@@ -127,7 +128,7 @@ RunController::IsWarmedUp()
             (!m_scenario.HasOpenLoop() || SoFar().Length() >= 2 * ShortestStretch(m_scenario)));
 }
 
-/// An open count is that with which the backlog is half as long as now.
+/// An open count is at least that with which the backlog is half as long as now.
 Scenario
 RunController::FromEmptyQueues() const
 {
@@ -136,7 +137,8 @@ RunController::FromEmptyQueues() const
     if (m_automatic.count && !m_settler)
     {
         scenario.workload.count =
-            InWholeRounds(scenario, static_cast<double>(m_scenario.workload.warmup) / 2);
+            std::max(scenario.workload.count,
+                     InWholeRounds(scenario, static_cast<double>(m_scenario.workload.warmup) / 2));
         scenario.automatic.reset();
     }
     return scenario;
@@ -230,11 +232,46 @@ RunController::JudgeBacklog()
     {
         until = std::min(until, DatabaseFullAt(client->Records()).value_or(until));
     }
+    if (WasOverloadedBetweenLooks(until))
+    {
+        m_trend = Trend::OVERLOADED;
+        return;
+    }
     m_trend = m_load.TrendIn(SecondHalf({SoFar().start, until}));
+    if (m_trend == Trend::CHANGING && IsLightLoad(m_scenario, m_load.Requests(), SoFar()) &&
+        m_scenario.workload.watchers == 0)
+    {
+        m_trend = Trend::STEADY;
+    }
+    if (m_trend == Trend::STEADY && HasKeptSlowingDown(m_load.Requests(), SoFar()))
+    {
+        m_trend = Trend::CHANGING;
+    }
     if (until < Now() || IsAtLimit())
     {
         m_trend = m_trend >= Trend::RISING ? Trend::OVERLOADED : Trend::STEADY;
     }
+}
+
+/// A measurement can be much longer than the time between two looks.
+bool
+RunController::WasOverloadedBetweenLooks(Duration until)
+{
+    const auto start = SoFar().start;
+    auto length = std::exchange(m_judgedFor, until - start);
+    while (length > Duration{0})
+    {
+        length = std::chrono::ceil<Duration>(BETWEEN_LOOKS * length);
+        if (length >= m_judgedFor)
+        {
+            break;
+        }
+        if (m_load.TrendIn(SecondHalf({start, start + length})) == Trend::OVERLOADED)
+        {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool

@@ -73,6 +73,7 @@ class RunController
     std::uint64_t NeededCount(std::uint64_t measured);
     void WatchBacklog();
     void JudgeBacklog();
+    bool WasOverloadedBetweenLooks(Duration until);
     bool IsAtLimit() const;
     Window SoFar() const;
     void Extend(KvClient::Stage stage, std::uint64_t requests);
@@ -86,6 +87,7 @@ class RunController
     std::optional<RunUntil> m_until;
     StallMonitor m_stalls;
     Trend m_trend;
+    Duration m_judgedFor{0}; //!< The length of the load at the last look.
     bool m_hasMeasured = false;
     bool m_watchesBacklog = false;
     /// The size of each member's database when the warm-up was first extended.

@@ -88,7 +88,12 @@ Settler::Look()
     if (MustSettle())
     {
         NoteChanges();
-        if (m_settling && HasChangedSinceSettling())
+        // After the measurement, settling ends the load. What follows is only its draining.
+        const bool isLoadOn = m_scenario.kubernetes ||
+                              std::ranges::all_of(m_world.GetClients(), [](const auto& client) {
+                                  return client->IsMeasuring();
+                              });
+        if (m_settling && isLoadOn && HasChangedSinceSettling())
         {
             m_settling.reset();
             m_hasSettledBefore = true;

@@ -33,13 +33,17 @@ FaultAt(Duration time, const FaultLog& faults)
     return started ? started : ended;
 }
 
-/// Partial periods are merged, because the 70 connections of an API server recover one by one.
+/// Partial periods are merged, because the 70 connections of an API server recover one by one. Their mean share
+/// must not mix times that count for different parts of the harm.
 void
-AppendPeriod(Timeline& periods, const Period& next)
+AppendPeriod(Timeline& periods, const Period& next, Window lastHorizon)
 {
     auto* last = periods.empty() ? nullptr : &periods.back();
+    const auto mixes = [&](Duration border) {
+        return last->time.start < border && border < next.time.end && last->share != next.share;
+    };
     if (last == nullptr || last->time.end < next.time.start || last->reason != next.reason ||
-        (last->share > 0) != (next.share > 0))
+        (last->share > 0) != (next.share > 0) || mixes(lastHorizon.start) || mixes(lastHorizon.end))
     {
         periods.push_back(next);
         return;
@@ -99,7 +103,7 @@ TimelineObserver::Track::MarkSilent(Window time)
 }
 
 Timeline
-TimelineObserver::Track::Finish(Duration end, const FaultLog& faults) const
+TimelineObserver::Track::Finish(Duration end, const FaultLog& faults, Window lastHorizon) const
 {
     Timeline periods;
     const auto values = WithSamplesAveraged(m_values);
@@ -112,7 +116,8 @@ TimelineObserver::Track::Finish(Duration end, const FaultLog& faults) const
                          {.time = {since, isLast ? std::max(since, end) : next->first},
                           .reason = reach.reason,
                           .share = reach.share,
-                          .downAtEnd = isLast});
+                          .downAtEnd = isLast},
+                         lastHorizon);
         }
     }
     const Period* previous = nullptr;
@@ -323,7 +328,7 @@ TimelineObserver::OutageSoFar(const std::string& apiServer) const
 }
 
 std::optional<Timelines>
-TimelineObserver::Finish(const std::vector<Reign>& reigns, Duration end)
+TimelineObserver::Finish(const std::vector<Reign>& reigns, Duration end, Window lastHorizon)
 {
     m_life.End();
     const auto& faults = m_world.GetFaultLog();
@@ -349,11 +354,11 @@ TimelineObserver::Finish(const std::vector<Reign>& reigns, Duration end)
     timelines.twoClusters = WindowsOf(m_split.Finish(timelines.end, faults));
     for (auto& [name, track] : m_apiServers)
     {
-        timelines.apiServers[name] = track.Finish(timelines.end, faults);
+        timelines.apiServers[name] = track.Finish(timelines.end, faults, lastHorizon);
     }
     for (auto& [site, track] : m_kubelets)
     {
-        timelines.kubelets[site] = track.Finish(timelines.end, faults);
+        timelines.kubelets[site] = track.Finish(timelines.end, faults, lastHorizon);
     }
     timelines.toleratedFailures = m_cluster.ToleratedFailures();
     return m_connections.SeesConnections() ? std::optional(timelines) : std::nullopt;

@@ -48,7 +48,9 @@ class TimelineObserver
 
     /// Call it once, when the run has ended. @param end up to which the timelines are known, at least
     /// @return nothing if the transport does not show its connections
-    std::optional<Timelines> Finish(const std::vector<Reign>& reigns, Duration end);
+    std::optional<Timelines> Finish(const std::vector<Reign>& reigns,
+                                    Duration end,
+                                    Window lastHorizon);
 
   private:
     /// Builds one timeline from its values.
@@ -62,7 +64,7 @@ class TimelineObserver
         Duration ZeroSince() const;
         /// The leader turned out to have been silent in this time, which an election ended.
         void MarkSilent(Window time);
-        Timeline Finish(Duration end, const FaultLog& faults) const;
+        Timeline Finish(Duration end, const FaultLog& faults, Window lastHorizon = {}) const;
 
       private:
         ReachHistory m_values = {{Duration{0}, {}}};

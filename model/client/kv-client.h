@@ -122,6 +122,12 @@ class KvClient : public Application
         return m_completed + m_furtherEnded;
     }
 
+    /// Whether some of its measured requests are yet to begin.
+    bool IsMeasuring() const
+    {
+        return m_issued < GetTotal();
+    }
+
     /// How many requests it makes in all, warm-up included.
     std::uint64_t GetTotal() const;
 

@@ -44,12 +44,13 @@ def without_api_server(summary):
 
 
 def ends_of_loads(scenario, result):
-    """When each API server had sent its last request. One that hangs, or whose load has moved, counts to the end."""
+    """When each API server had sent its last request. One that hangs, or whose load can move, counts to the end."""
     rows, count = measured(result.rows), scenario["workload"]["count"]
     ends = {}
     for name in {r.client for r in rows}:
         own = [r for r in rows if r.client == name]
-        ends[name] = own[-1].start if len(own) >= count else rows[-1].start
+        is_shared = "rate" in scenario["workload"] and "faults" in scenario
+        ends[name] = own[-1].start if len(own) >= count and not is_shared else rows[-1].start
     return {r.client: min(ends.values()) for r in result.rows} | ends  # Some never end their warm-up.
 
 
@@ -190,6 +191,7 @@ def check_headline(scenario, result):
         r"While all were active, mean latency was #": [mean([r.latency for r in together if r.write or not writes])],
         r"# requests? did not succeed within # \(# bad":
             [[clients["bad_requests"]], [1000], [clients["bad_s"]]],
+        r"without faults, # % of": [[100 * summary.get("without_faults", {}).get("bad_share", 0)]],
         r"before any fault, # request": [[clients["bad_while_healthy"]]],
         r"# % of the load is bad from \d+ s on, because requests fail or take over #":
             [[100 * clients.get("lasting_share", 0)], [1000]],

@@ -67,7 +67,6 @@ def recomputed(directory, rate):
         a["start_ms"] for a in actions if a["type"] == "restart" and a["members"] == f["members"]
         and a["start_ms"] > f["start_ms"] and f["type"] in ("crash", "pause", "graceful-stop")]))
         for f in faults if f not in actions]
-    changed = max(f.get("end_ms", f["start_ms"]) for f in faults) if actions else inf
     outages = summary["timelines"]["api_servers"]
     down = {name: [(p["start_ms"], p["end_ms"]) for p in periods if p["reason"] == "not-running"]
             for name, periods in outages.items()}
@@ -82,8 +81,7 @@ def recomputed(directory, rate):
         following[client] = start
         phase = ("" if all(end < f["start_ms"] for f in faults)
                  else None if any(p["start_ms"] <= end and start < p["end_ms"] for p in outages[client])
-                 else "degraded_" if any(s <= start < e for s, e in effects)
-                 else "changed_" if start >= changed else None)
+                 else "degraded_" if any(s <= end and start < e for s, e in effects) else "changed_")
         if phase is not None and ok and row["warmup"] == "0":
             phases[phase + ("write" if row["operation"] == "put" else "read")].append(end - start)
     found = {"bad_s": bad / 1000,

@@ -97,8 +97,10 @@ TEST_F(Loads, HaveACapacityThatRunsConfirm)
 TEST_F(Loads, HaveACapacityThatOutlastsASlowlyGrowingBacklog)
 {
     // The WAL and the backend write each value: 125 MB/s / (2 x 200 KiB) is at most 305/s.
-    const double rate = JsonOf("capacity large-values.yaml")["capacity_per_s"];
-    EXPECT_GT(rate, 0.85 * 305);
+    const auto found = JsonOf("capacity large-values.yaml");
+    const double rate = found["capacity_per_s"];
+    EXPECT_GT(found["limit_per_s"], 0.85 * 305);
+    EXPECT_LE(found["limit_per_s"], 1.06 * rate);
     const auto run =
         JsonOf("run large-values.yaml --duration 300s --rate " + std::to_string(rate) + "/s");
     EXPECT_EQ(run["requests"]["failed"], 0) << rate;

@@ -266,11 +266,16 @@ TEST(Outcomes, SurviveTheWayThroughAFile)
 TEST(Swarm, AWorldOfTheSwarmIsTheBeginningOfARunOfItsScenario)
 {
     const auto scenario = study::RandomScenario(3);
-    const auto run = RunChecked(scenario).result;
-    const auto acknowledged = std::ranges::count_if(run.requests, [](const RequestRecord& request) {
-        return IsWrite(request) && request.outcome == "ok";
-    });
-    EXPECT_EQ(acknowledged, study::RunRandomWorld(scenario).coverage.at("writes acknowledged"));
+    const auto run = RunChecked(scenario).summary.facts;
+    auto world = study::RunRandomWorld(scenario).coverage;
+    ASSERT_FALSE(run.faults.empty());
+    for (const auto& fault : run.faults)
+    {
+        const auto type = [](const LoggedFault& each) { return each.record.type; };
+        EXPECT_EQ(world["fault: " + type(fault)],
+                  std::ranges::count(run.faults, type(fault), type));
+    }
+    EXPECT_GT(run.outcomes.value().acknowledged, world.at("writes acknowledged"));
 }
 
 } // namespace

@@ -394,15 +394,17 @@ TEST(Overload, IsFoundInTheRequestsOfOneMember)
 
 TEST(Overload, OfALeaderWithoutClientsIsNotBlamedOnAnIdleResource)
 {
-    // Each API server forwards 900 x 16 KiB to the leader, which takes 30 s. Its acknowledgements queue up behind them.
+    // Each API server forwards 900 x 16 KiB to the leader, which takes 30 s. Its acknowledgements queue up behind them,
+    // so only a long election timeout keeps the leader. That needs 59 s to send both bursts back.
     const auto run = RunCase("thin-links.json",
                              {"topology.type=stacked",
                               R"(topology.api_servers=["a","b"])",
                               "leader=c",
                               "workload.burst=900",
+                              "member.election_timeout=50s",
                               "workload.duration=10s"});
     EXPECT_EQ(run.facts.bottleneck.value().resource, Utilization::LINK);
-    EXPECT_TRUE(run.facts.bottleneck.value().at.ends_with(" to c"));
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "c to ", run.facts.bottleneck.value().at);
 }
 
 TEST(Overload, IsNotBlamedOnAFault)

@@ -75,12 +75,12 @@ TEST_F(Reviews, NameAnOverloadInTheSummary)
 
 TEST_F(Reviews, DoNotCountAFailureAsSurvivedIfTheRestCannotServeTheLoad)
 {
-    // Without b, every write crosses the link to c. It carries 4 Mbit/s / 16 KiB = 30 writes a second.
+    // Without b, a gets the load of both, and every write crosses the link to c. It carries 4 Mbit/s / 16 KiB = 30 writes a second.
     Write("thin.yaml",
           "{topology: {type: stacked, members: [a, b, c], api_servers: [a, b]}, "
           "default_link: {rtt: 2ms}, links: {a-c: {rate: 4Mbps}}, workload: {value_size: 16KiB}}");
-    EXPECT_EQ(Reviewed("thin.yaml --set workload.rate=27/s")["member-crash"][0]["lost"], 0);
-    const auto review = Reviewed("thin.yaml --set workload.rate=36/s");
+    EXPECT_EQ(Reviewed("thin.yaml --set workload.rate=13/s")["member-crash"][0]["lost"], 0);
+    const auto review = Reviewed("thin.yaml --set workload.rate=18/s");
     EXPECT_EQ(review["member-crash"][0]["lost"], 1);
     EXPECT_EQ(review["member-crash"][0]["text"], "Load not served");
     // Without a failure, writes wait for that link only if a forwards them to c.

@@ -129,12 +129,29 @@ TEST_F(LengthOfRun, ShowsThatTheOtherApiServerCannotServeTheWholeLoad)
     EXPECT_FALSE(Summarized(run + "100/s")["clients"].contains("lasting_share"));
 }
 
+// Links of 2 Mbit/s carry 182 writes a second.
+TEST_F(LengthOfRun, DoesNotHideAnOverload)
+{
+    Write("o.yaml",
+          "{topology: {type: stacked}, default_link: {rtt: 10ms, rate: 2Mbps}, leader: e1, "
+          "transport: message}");
+    for (const std::string length : {"", " --duration 2s", " --duration 60s"})
+    {
+        EXPECT_TRUE(Summarized("o.yaml --rate 188/s" + length).contains("bottleneck")) << length;
+        const auto run = Summarized(
+            "o.yaml --rate 210/s --fault crash:e3@5s --objective 'bad_s<=1h'" + length, MISSED);
+        EXPECT_GT(run["clients"]["lasting_share"], 0.5) << length;
+    }
+}
+
 // The API server on e1 knows only that member. Its third of the load fails until it is marked down after 6 s.
 TEST_F(LengthOfRun, GivesTheLossOfAnApiServerAFiniteCostUnlessClientsAreTied)
 {
     const std::string run =
         "s.yaml --set topology.type=stacked --set leader=e2 --fault crash:e1@2s";
-    EXPECT_NEAR(Summarized(run)["clients"]["bad_s"], 6.0 / 3, 0.1);
+    const auto moved = Summarized(run);
+    EXPECT_NEAR(moved["clients"]["bad_s"], 6.0 / 3, 0.1);
+    EXPECT_LT(moved["throughput_per_s"], moved["offered_per_s"]);
     const auto tied = Summarized(run + " --set workload.tied=true --objective 'bad_s<=1h'", MISSED);
     EXPECT_NEAR(tied["clients"]["lasting_share"], 1.0 / 3, 0.001);
 }
@@ -175,6 +192,17 @@ TEST_F(LengthOfRun, FillsTheDatabaseOfKubernetesOnlyIfTheUserAsksForIt)
         "k.yaml --set member.quota_backend_bytes=600kB --fault pause:e2@1s+1s --duration ";
     EXPECT_FALSE(Summarized(run + "12s")["clients"].contains("lasting_share"));
     EXPECT_EQ(Summarized(run + "20m")["clients"]["lasting_share"], 1);
+}
+
+// A link of 1 Mbit/s carries 107 writes a second, so that only the first part of a burst of 200 is within 1 s.
+TEST_F(LengthOfRun, WeighsTheRequestsOfABurstEqually)
+{
+    const auto run = Summarized("s.yaml --set client.balancer=pinned --set links.e1-e2.rate=1Mbps "
+                                "--set links.e1-e3.rate=1Mbps --set workload.burst=200 "
+                                "--set workload.warmup=0 --set workload.count=1000");
+    EXPECT_NEAR(run["clients"]["bad_s"], run["clients"]["bad_requests"].get<double>() / 20, 0.01);
+    EXPECT_GE(run["clients"]["bad_requests"], 5 * (200 - 107));
+    EXPECT_LT(run["clients"]["bad_requests"], 1000);
 }
 
 TEST_F(LengthOfRun, PutsEveryRequestIntoAPhase)
@@ -256,8 +284,9 @@ TEST_F(LengthOfRun, WarmsUpBeforeAFaultWithoutFillingTheDatabase)
 {
     const std::string run = "cap.yaml --set transport=message --rate 1400/s ";
     const auto faulty = Summarized(run + "--fault crash:e3@2s --duration 3s");
-    const auto healthy = Summarized(run + "--set member.quota_backend_bytes=0B --duration 30s");
+    const auto healthy = Summarized(run + "--set member.quota_backend_bytes=0B --duration 2s");
     const double mean = healthy["latency_by_phase_ms"]["healthy"]["writes"]["mean"];
+    EXPECT_EQ(faulty["load_start_ms"], healthy["load_start_ms"]);
     EXPECT_NEAR(faulty["latency_by_phase_ms"]["healthy"]["writes"]["mean"], mean, 0.15 * mean);
     EXPECT_EQ(faulty["warnings"].dump().find("full-database"), std::string::npos);
 }

@@ -163,8 +163,8 @@ AddRunCommand(CLI::App& app)
            "etcdlab run three-regions --rate 100/s --fault site-loss:us-east@5s"},
           {"A disk with an fsync p99 of 20 ms",
            "etcdlab run lan --rate 100/s --set member.disk.sync_times='p50 2ms, p99 20ms'"}},
-         "Unless you give a length, the run lasts until its statistics are stable, or until 15 s "
-         "after the last --fault.\n\n"
+         "The run lasts until its statistics are stable and its faults have settled. A length "
+         "only chooses the requests that are measured.\n\n"
          "The results directory gets summary.json, requests.csv (a row for each request), "
          "members.csv (each member over time) and scenario.json, which repeats the run exactly.",
          SCENARIO_FORMAT});

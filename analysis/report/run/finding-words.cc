@@ -209,6 +209,11 @@ FindingClause(const RunFinding& finding,
                            SpokenTime(facts.clients->deadline),
                            BadSecondsText(facts));
     case FindingKind::TIGHT_DEADLINE:
+        if (facts.withoutFaults)
+        {
+            return "even without faults, " + ThreeDigits(100 * facts.withoutFaults->bad) +
+                   " % of the load is bad";
+        }
         return fmt::format(
             "even before any fault, {} did not succeed within the scenario's `deadline`",
             GroupedCount(facts.clients->badWhileHealthy, "request"));

@@ -289,9 +289,15 @@ class FindingList
         AddIf(m_outcomes.lost > 0, FindingKind::LOST_WRITES);
         AddIf(isOverloaded, FindingKind::OVERLOAD);
         AddIf(m_run.ok == 0, FindingKind::NOTHING_SUCCEEDED);
-        AddIf(gotWorse || (isOverloaded && clients.bad > 0), FindingKind::BAD_SECONDS);
-        AddIf(gotWorse && !isOverloaded && clients.badWhileHealthy > 0,
-              FindingKind::TIGHT_DEADLINE);
+        const double badAnyway = facts.withoutFaults.value_or(HealthyHarm()).bad;
+        const bool isAsBadAnyway =
+            clients.lastingShare > 0 && !ExceedsHealthyShare(clients.lastingShare, badAnyway);
+        AddIf((gotWorse && !isAsBadAnyway) || (isOverloaded && clients.bad > 0),
+              FindingKind::BAD_SECONDS);
+        if (badAnyway > 0 || (gotWorse && !isOverloaded && clients.badWhileHealthy > 0))
+        {
+            m_findings.push_back({FindingKind::TIGHT_DEADLINE});
+        }
         // In a Kubernetes cluster these are the addresses of API servers, which its table shows.
         AddIf(!facts.expiredLeases.empty() && !m_run.kubernetes, FindingKind::EXPIRED_LEASES);
         AddIf(m_run.failed > 0 && m_run.ok > 0, FindingKind::FAILED);

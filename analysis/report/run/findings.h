@@ -33,7 +33,7 @@ enum class FindingKind
     NOT_READY,
     EVICTIONS,
     BAD_SECONDS,
-    TIGHT_DEADLINE, //!< Requests missed it before any fault.
+    TIGHT_DEADLINE, //!< Requests missed it before any fault, or in a run without them.
     API_SERVER_DOWN,
     EXPIRED_LEASES,
     FAILED,

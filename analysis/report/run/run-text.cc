@@ -248,7 +248,11 @@ LatencyFields(const Summary& run,
     {
         return UnderLabel(label, overall);
     }
-    texts.push_back(fmt::format("{:8}  {}", "overall", overall.front()));
+    const bool isWhole = run.wholeRun && subject.kind == study::Subject::WRITES;
+    texts.push_back(
+        fmt::format("{:8}  {}",
+                    "overall",
+                    isWhole ? PercentilesText(&run.wholeRun->latency) : overall.front()));
     return UnderLabel(label, texts);
 }
 

@@ -118,6 +118,9 @@ class ShortSummary
                 : facts.withoutFaults && bad.IsBounded()
                     ? ThreeDigits(bad.value) + " bad seconds more than without faults"
                     : BadSecondsText(facts),
+                bad.IsBounded() || bad.value - bad.lasting < 1
+                    ? ""
+                    : ThreeDigits(bad.value - bad.lasting) + " further bad seconds",
                 HarmClause("unavailable", "api_outage_s"),
                 facts.settling && facts.settling->isOverloaded ? "overloaded" : ""};
     }

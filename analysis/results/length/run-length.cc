@@ -5,6 +5,7 @@
 #include "analysis/results/measured-requests.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <map>
 
@@ -81,6 +82,18 @@ IsLightLoad(const Scenario& scenario, std::span<const SentRequest> requests, Win
                         : Duration{0};
     }
     return queueing <= MOST_QUEUED * std::ssize(scenario.ClientNodes()) * soFar.Length();
+}
+
+bool
+HasKeptSlowingDown(std::span<const SentRequest> requests, Window soFar)
+{
+    const auto quarter = soFar.Length() / 4;
+    const auto meanOf = [&](int i) {
+        return MeanLatencyMs(requests,
+                             {soFar.start + i * quarter, soFar.start + (i + 1) * quarter});
+    };
+    const std::array means = {meanOf(0), meanOf(1), meanOf(2), meanOf(3)};
+    return std::ranges::is_sorted(means) && means[3] > (1 + 2 * MEAN_WITHIN) * means[1];
 }
 
 bool

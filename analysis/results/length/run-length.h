@@ -23,6 +23,9 @@ std::uint64_t InWholeRounds(const Scenario& scenario, double requests);
 /// Whether hardly any request has waited for another. @param soFar since the first request
 bool IsLightLoad(const Scenario& scenario, std::span<const SentRequest> requests, Window soFar);
 
+/// Whether each quarter of this time was slower than the one before. A slight overload begins so.
+bool HasKeptSlowingDown(std::span<const SentRequest> requests, Window soFar);
+
 bool HasSteadyLatency(std::span<const SentRequest> requests, Window stretch);
 
 /// How many times as long a measurement must be; at most 1 if it is long enough.

@@ -13,6 +13,8 @@
 #include "model/storage/sync-times.h"
 #include "model/transport/tcp-config.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cmath>
 
@@ -78,10 +80,12 @@ ObstacleWarning(const Scenario& scenario, const SteadyState& state, const RunRes
     }
     if (state.drift != 0)
     {
-        return Warning{"drift",
-                       std::string("latency ") + (state.drift > 0 ? "rose" : "fell") + " by " +
-                           PercentText(std::abs(state.drift)) +
-                           " during the run, so a longer run would give different results"};
+        return Warning{
+            "drift",
+            fmt::format(
+                "latency {} by {} during the run, so a longer run would give different results",
+                state.drift > 0 ? "rose" : "fell",
+                PercentText(std::abs(state.drift)))};
     }
     if (!state.unsampled.empty())
     {

@@ -196,7 +196,8 @@ class MetricReader
             reading.value = std::max(0.0, reading.value - expected);
             reading.below += std::min(reading.value, expected);
             reading.above += expected;
-            harm.lastingShare = harm.lastingShare > 2 * healthy ? harm.lastingShare - healthy : 0;
+            harm.lastingShare =
+                ExceedsHealthyShare(harm.lastingShare, healthy) ? harm.lastingShare - healthy : 0;
         }
         if (harm.lastingShare == 0)
         {

@@ -15,6 +15,9 @@ namespace
 
 using namespace std::chrono_literals;
 
+/// Recurring outages hide a backlog. The load is not served if more than this share of it stays bad.
+constexpr double MOST_OF_THE_LOAD = 0.5;
+
 void
 AddApiServers(const Timelines& timelines, FailureEffect& effect)
 {
@@ -49,11 +52,12 @@ OutcomeOf(const RunFacts& facts, FailureEffect::Outcome ofApiServers)
     const auto& timelines = facts.timelines.value();
     const auto settling = facts.settling.value_or(Settling());
     const bool isUnstable = settling.keepsChanging || IsUnsettled(facts);
+    const bool isMostlyBad = facts.clients && facts.clients->lastingShare > MOST_OF_THE_LOAD;
+    const bool isNotServed = settling.isOverloaded || (isUnstable && isMostlyBad);
     for (const auto& [holds, outcome] :
          {std::pair{IsDownAtEnd(timelines.quorum), FailureEffect::NO_QUORUM},
           {IsDownAtEnd(timelines.commit) && !isUnstable, FailureEffect::NO_LEADER},
-          {facts.settling ? settling.isOverloaded : facts.bottleneck.has_value(),
-           FailureEffect::OVERLOADED},
+          {facts.settling ? isNotServed : facts.bottleneck.has_value(), FailureEffect::OVERLOADED},
           {isUnstable, FailureEffect::UNSTABLE}})
     {
         if (holds)

@@ -20,6 +20,7 @@ TrendOfMinute(const std::function<void(SentRequest&, int, double)>& change)
 {
     Scenario scenario;
     scenario.workload.rate = 100;
+    scenario.client.timeout = 5s;
     std::vector<SentRequest> requests;
     for (int i = 0; i < 6000; ++i)
     {

@@ -132,7 +132,7 @@ TEST(Explorer, ResultsAreTheFilesOfARun)
     const auto lines = AskLive("results", {{"scenario", MONITORED}});
     const auto& files = lines.back().at("answer").at("files");
 
-    const auto scenario = ReadScenarioText(MONITORED, "scenario");
+    const auto scenario = ReadScenarioText(MONITORED, "scenario", {"automatic=null"});
     const auto directory = std::filesystem::path(testing::TempDir()) / "explorer-results";
     std::filesystem::remove_all(directory);
     SaveRun(directory, scenario, RunScenario(scenario, {.samples = true}));
