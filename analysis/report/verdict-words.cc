@@ -454,7 +454,11 @@ AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
     };
     const auto isElected = [&metric](const Contender& each) { return IsElected(each, metric); };
     const auto elected = std::ranges::find_if(all, isElected);
-    const bool byChance = elected != all.end();
+    const auto lacksRequests = [&metric](const Contender& each) {
+        return std::ranges::any_of(study::ReadingsIn(each.runs, metric),
+                                   [](const auto& reading) { return reading.leaders.empty(); });
+    };
+    const bool byChance = elected != all.end() && std::ranges::none_of(all, lacksRequests);
     if (byChance && std::ranges::all_of(all, hasOneLeader))
     {
         const auto where = std::ranges::all_of(all, isElected) ? "" : " " + elected->mark;

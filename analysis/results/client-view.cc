@@ -5,6 +5,7 @@
 #include "analysis/results/downtime.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/numbers/statistics.h"
+#include "analysis/results/outages/fault-warnings.h"
 #include "analysis/results/summary-visitor.h"
 
 #include <algorithm>
@@ -152,9 +153,9 @@ HarmToClients(const RunFacts& facts)
     {
         timeline.push_back({.time = time, .share = 1 - share});
     }
-    const bool isSettled = facts.settling || facts.faults.empty();
+    const bool hasOwnShare = facts.settling || facts.faults.empty() || IsUnsettled(facts);
     auto harm = HarmWithShare(
-        timeline, isSettled ? clients.lastingShare : cutOff.lastingShare, facts.settling);
+        timeline, hasOwnShare ? clients.lastingShare : cutOff.lastingShare, facts.settling);
     // A step of the bad periods may begin before its cause.
     harm.since = std::max(harm.since,
                           facts.faults.empty() ? Duration{0} : facts.faults.front().record.start);

@@ -48,8 +48,8 @@ std::vector<SentRequest> SentRequestsOf(const Scenario& scenario, const RunResul
 /// The share of the offered load that was bad in a time. @param requests by their starts
 double BadShare(const Scenario& scenario, std::span<const SentRequest> requests, Window time);
 
-/// The two parts of the bad seconds. A run that did not go on until it had settled has the lasting
-/// share with which its API servers ended.
+/// The two parts of the bad seconds. A run with faults that had no settling stage has the lasting
+/// share with which its API servers ended, unless it was stopped early.
 Harm HarmToClients(const RunFacts& facts);
 
 /// @param requests by their starts

@@ -49,9 +49,14 @@ ConditionsOf(const Scenario& scenario)
             std::to_string(workload.concurrency) + " in flight" +
             (workload.thinkTime > Duration{0} ? ", think time " + Format(workload.thinkTime) : "");
     }
-    conditions.isTimed = scenario.kubernetes
-                             ? scenario.HasScheduledEvents() && !scenario.AutomaticLengths().count
-                             : workload.duration > Duration{0};
+    if (!scenario.kubernetes)
+    {
+        conditions.duration = workload.duration;
+    }
+    else if (scenario.HasScheduledEvents() && !scenario.AutomaticLengths().count)
+    {
+        conditions.duration = scenario.kubernetes->duration;
+    }
     conditions.leaderElected = scenario.leader.empty();
     for (const auto& member : scenario.topology.members)
     {
@@ -70,9 +75,9 @@ Describe(SummaryVisitor& v, Conditions& c)
 {
     v.Field({"load", "", "the load of each API server, such as `10/s` or `4 in flight`"}, c.load);
     v.Field({"closed_loop", "", "whether each response triggers the next request"}, c.isClosedLoop);
-    v.Field({"timed", "", "present and true if the scenario fixes the duration"},
-            c.isTimed,
-            OnlyIf(c.isTimed));
+    v.Field({"duration_ms", "ms", "the measured time, if the scenario fixes it"},
+            c.duration,
+            OnlyIf(c.duration > Duration{0}));
     v.Field({"leader_elected", "", "whether the scenario left the first leader to chance"},
             c.leaderElected);
     v.Field({"election_timeout_ms", "ms", "the longest election timeout of any member"},

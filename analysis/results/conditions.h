@@ -17,7 +17,7 @@ struct Conditions
 {
     std::string load;           //!< Of each API server: "10/s", "4 in flight".
     bool isClosedLoop = false;  //!< Whether the throughput is a result instead of an input.
-    bool isTimed = false;       //!< Whether the user fixed the duration.
+    Duration duration{0};       //!< Of the measurement, if the user fixed it.
     bool leaderElected = false; //!< Whether chance chose the first leader.
     Duration electionTimeout{0};
     /// From a member to another one, or to an API server. It is unknown on a user's own network.

@@ -205,6 +205,14 @@ TEST_F(LengthOfRun, WeighsTheRequestsOfABurstEqually)
     EXPECT_LT(run["clients"]["bad_requests"], 1000);
 }
 
+TEST_F(LengthOfRun, DoesNotChangeAVerdict)
+{
+    const auto compared = Run("compare s.yaml --fault crash:e1@5s --vary workload.duration=2s,20s");
+    EXPECT_EQ(compared.code, 0) << compared.err;
+    EXPECT_EQ(compared.out.find("different leaders"), std::string::npos) << compared.out;
+    EXPECT_EQ(compared.out.find("faster"), std::string::npos) << compared.out;
+}
+
 TEST_F(LengthOfRun, PutsEveryRequestIntoAPhase)
 {
     const auto run = Summarized(

@@ -140,7 +140,7 @@ MetricTablePart()
                                    "with faults",
                                    "without faults",
                                    "after operations",
-                                   "with faults and a fixed duration",
+                                   "with faults and one duration",
                                    "mixed load",
                                    "at full load"};
     output::Rows rows = {{"name", "label", "better", "primary", "matters above"}};

@@ -37,7 +37,7 @@ enum class MetricScope
     FAULTS, //!< A side has faults, or bad requests on a network that changes.
     NO_FAULTS,
     OPERATIONS, //!< All faults are operations, such as adding a member.
-    TIMED,      //!< A side has faults, and the user fixed the duration of all.
+    TIMED,      //!< A side has faults, and the user fixed the same duration for all.
     MIXED_LOAD, //!< A side has both reads and writes, and none has faults.
     FULL_LOAD,  //!< A closed loop or an overload, without faults.
 };

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <utility>
 
 namespace etcdlab::study
@@ -426,6 +427,25 @@ ReadingsIn(const Runs& runs, const MetricInfo& metric)
     return readings;
 }
 
+namespace
+{
+
+bool
+HaveOneFixedDuration(const std::vector<const Runs*>& variants)
+{
+    std::set<Duration> durations;
+    for (const auto* runs : variants)
+    {
+        for (const auto& [replication, run] : *runs)
+        {
+            durations.insert(run.facts.conditions ? run.facts.conditions->duration : Duration{0});
+        }
+    }
+    return durations.size() == 1 && !durations.contains(Duration{0});
+}
+
+} // namespace
+
 bool
 IsInScope(const MetricInfo& metric, const std::vector<const Runs*>& variants)
 {
@@ -451,9 +471,7 @@ IsInScope(const MetricInfo& metric, const std::vector<const Runs*>& variants)
         return !any(
             [](const RunFacts& facts) { return !std::ranges::all_of(facts.faults, IsOperation); });
     case MetricScope::TIMED:
-        return any(HadFaults) && !any([](const RunFacts& facts) {
-                   return !facts.conditions || !facts.conditions->isTimed;
-               });
+        return any(HadFaults) && HaveOneFixedDuration(variants);
     case MetricScope::MIXED_LOAD:
         return !any(IsDisturbed) && has(MetricNamed("write_mean_ms")) &&
                has(MetricNamed("read_mean_ms"));
