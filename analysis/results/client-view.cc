@@ -5,7 +5,6 @@
 #include "analysis/results/downtime.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/numbers/statistics.h"
-#include "analysis/results/outages/fault-warnings.h"
 #include "analysis/results/summary-visitor.h"
 
 #include <algorithm>

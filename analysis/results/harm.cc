@@ -3,12 +3,19 @@
 
 #include "analysis/results/downtime.h"
 #include "analysis/results/numbers/statistics.h"
+#include "analysis/results/run-result.h"
 #include "analysis/results/summary-visitor.h"
 
 #include <algorithm>
 
 namespace etcdlab
 {
+
+bool
+IsUnsettled(const RunFacts& facts)
+{
+    return std::ranges::count(facts.warnings, UNSETTLED_CODE, &Warning::code) > 0;
+}
 
 Duration
 HarmEnd(const std::optional<Settling>& settling)

@@ -13,6 +13,8 @@
 namespace etcdlab
 {
 
+struct RunFacts;
+
 /// How a run ended that went on until its answer was known.
 struct Settling
 {
@@ -22,6 +24,11 @@ struct Settling
     bool isOverloaded = false;
     bool operator==(const Settling&) const = default;
 };
+
+inline constexpr const char* UNSETTLED_CODE = "unsettled";
+
+/// Whether something else ended the run first, so that its metrics of harm have no values.
+bool IsUnsettled(const RunFacts& facts);
 
 /// The shares of the time that a cluster loses even without faults, as to a stalling disk.
 struct HealthyHarm

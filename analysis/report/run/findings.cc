@@ -2,7 +2,6 @@
 #include "analysis/report/run/findings.h"
 
 #include "analysis/report/run/fault-words.h"
-#include "analysis/results/outages/fault-warnings.h"
 #include "analysis/results/phases.h"
 #include "model/base/contains.h"
 #include "model/fault/fault-traits.h"

@@ -49,7 +49,7 @@ class HeadlineBuilder
         }
         // The timelines show the further outages, so other findings come before them.
         std::vector rest(m_findings.begin() + (m_findings.empty() ? 0 : 1), m_findings.end());
-        std::ranges::stable_partition(rest, [](const RunFinding& each) {
+        std::stable_partition(rest.begin(), rest.end(), [](const RunFinding& each) {
             return each.kind != FindingKind::API_SERVER_DOWN && !IsOrderedByDuration(each.kind);
         });
         for (const auto& finding : rest)

@@ -5,7 +5,6 @@
 #include "analysis/report/run/finding-words.h"
 #include "analysis/report/run/kubernetes-words.h"
 #include "analysis/report/run/run-clock.h"
-#include "analysis/results/outages/fault-warnings.h"
 #include "analysis/results/phases.h"
 #include "analysis/study/metrics/readings.h"
 

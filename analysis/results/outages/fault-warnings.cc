@@ -50,12 +50,6 @@ UnsettledWarning(const std::string& reason, const std::string& remedy)
     return {UNSETTLED_CODE, reason + ", so its outages and bad seconds are not known; " + remedy};
 }
 
-bool
-IsUnsettled(const RunFacts& facts)
-{
-    return std::ranges::count(facts.warnings, UNSETTLED_CODE, &Warning::code) > 0;
-}
-
 std::optional<Warning>
 EarlyEndWarning(const Scenario& scenario, const RunResult& result)
 {

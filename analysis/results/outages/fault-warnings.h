@@ -9,12 +9,8 @@
 namespace etcdlab
 {
 
-inline constexpr const char* UNSETTLED_CODE = "unsettled";
-
-/// Something else than its answer ended the run, so that its metrics of harm have no values.
+/// Marks a run for IsUnsettled().
 Warning UnsettledWarning(const std::string& reason, const std::string& remedy);
-
-bool IsUnsettled(const RunFacts& facts);
 
 /// For a run that etcdlab does not lead to its end, as with real members or in an ns-3 program.
 /// @param result with its outages

@@ -86,9 +86,9 @@ TakeFromTimelines(Timelines timelines,
                   Duration deadline,
                   Outcomes& outcomes)
 {
-    for (auto& [name, timeline] : timelines.apiServers)
+    for (auto& server : timelines.apiServers)
     {
-        timeline = TimelineUntil(std::move(timeline), end);
+        server.second = TimelineUntil(std::move(server.second), end);
     }
     auto common = CommonPeriods(timelines, [](const Period& period) { return period.share == 0; });
     outcomes.writes = {deadline, WindowsOf(common), !IsDownAtEnd(common)};

@@ -13,10 +13,9 @@
 #include "model/storage/sync-times.h"
 #include "model/transport/tcp-config.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <cmath>
+#include <fmt/core.h>
 
 namespace etcdlab
 {

@@ -172,7 +172,7 @@ class MetricReader
 
     Reading WithHarm(const MetricInfo& metric, Reading reading, const Timeline& timeline) const
     {
-        return WithLastingPart(metric, reading, HarmOf(timeline, m_run.facts.settling));
+        return WithLastingPart(metric, std::move(reading), HarmOf(timeline, m_run.facts.settling));
     }
 
     /// The share of the time that the cluster loses in this metric even without its faults.

@@ -2,7 +2,6 @@
 // What one run shows of each metric: its value, and how much of that may be chance or lasts.
 #pragma once
 
-#include "analysis/results/outages/fault-warnings.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/metrics/metric-table.h"
 

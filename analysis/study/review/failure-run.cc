@@ -2,7 +2,6 @@
 #include "analysis/study/review/failure-run.h"
 
 #include "analysis/results/downtime.h"
-#include "analysis/results/outages/fault-warnings.h"
 #include "helper/scenario/scenario.h"
 
 #include <algorithm>
