@@ -30,7 +30,7 @@ BuildNetwork(const Scenario& scenario, Wan& wan)
         {
             auto& link = links.at(MakeNodePair(a, b));
             link.rate = {}; // packets queue in the line
-            link.queue = DEFAULT_QUEUE;
+            link.queue.reset();
         }
     }
     for (const auto& [ends, link] : links)

@@ -150,9 +150,9 @@ StillPresent(const ClosedFormInput& input, std::vector<std::string> candidates)
     return candidates;
 }
 
-/// @param connection how many earlier connections the client's proxy has
+/// @param earlier how many clients have connected to the client's proxy before it
 ScenarioForm::Weights
-ProxyWeights(const Scenario& scenario, const ClosedFormInput& input, std::size_t connection)
+ProxyWeights(const Scenario& scenario, const ClosedFormInput& input, std::size_t earlier)
 {
     const ProxyConfig& proxy = *scenario.proxy;
     const auto& targets = proxy.targets.empty() ? scenario.topology.members : proxy.targets;
@@ -174,7 +174,13 @@ ProxyWeights(const Scenario& scenario, const ClosedFormInput& input, std::size_t
     }
     if (policy == "round-robin")
     {
-        return {{present.at(connection % present.size()), 1.0}};
+        const auto connections = scenario.workload.connections;
+        ScenarioForm::Weights weights;
+        for (std::uint64_t i = 0; i < connections; ++i)
+        {
+            ++weights[present.at((earlier * connections + i) % present.size())];
+        }
+        return weights;
     }
     RefuseName(scenario, "target policy", policy, {"leader", "pinned", "round-robin"});
 }
@@ -267,10 +273,9 @@ AddClientsForms(ScenarioForm& form,
                 const std::string& client)
 {
     const auto hop = ProxyHopOf(scenario, options, client);
-    const auto connection = hop && !scenario.proxy->OnApiServers() ? form.weights.size() : 0;
+    const auto earlier = hop && !scenario.proxy->OnApiServers() ? form.weights.size() : 0;
     auto& weights = form.weights[client];
-    weights =
-        hop ? ProxyWeights(scenario, input, connection) : ClientWeights(scenario, input, client);
+    weights = hop ? ProxyWeights(scenario, input, earlier) : ClientWeights(scenario, input, client);
     // Calls that are pinned to a member wait while it is away.
     std::erase_if(weights,
                   [&form](const auto& each) { return !Contains(form.members, each.first); });

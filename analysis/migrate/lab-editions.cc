@@ -2,7 +2,7 @@
 #include "analysis/migrate/lab-editions.h"
 
 #include "helper/scenario/document.h"
-#include "helper/scenario/migrate/older-defaults.h"
+#include "helper/scenario/migrate/recorded-scenario.h"
 #include "model/base/versions.h"
 
 #include <map>
@@ -51,7 +51,7 @@ FindLabEdition(const fs::path& labs, const std::string& name, const std::string&
     const auto editions = EditionsOf(labs, name);
     const auto edition = editions.lower_bound(assignedBy);
     return {.file = edition == editions.end() ? fs::path() : edition->second,
-            .settings = SettingsOfRelease(release),
+            .settings = SettingsOfAssignment(release),
             .countsFailures = assignedBy >= Release{0, 4, 0}};
 }
 

@@ -103,11 +103,6 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     {
         return "request traces and leases can only be simulated";
     }
-    if (scenario.workload.arrivals != "even" || scenario.workload.burst > 1 ||
-        scenario.workload.connections > 1)
-    {
-        return "Poisson arrivals, bursts and multiple connections can only be simulated";
-    }
     if (scenario.client.balancer.name == "leader-aware-responses")
     {
         return "the balancer leader-aware-responses needs a feature that real etcd does not have";

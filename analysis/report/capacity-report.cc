@@ -17,9 +17,6 @@ constexpr const char* VALIDATION =
     "checked against one measurement, and that of a disk or a flow-control window against none. "
     "The runs start their full load at once, and assume that the database never reaches its quota.";
 
-/// How much the p99 of a run typically varies between seeds, as a share.
-constexpr double NOISE_OF_P99 = 0.05;
-
 /// A target can also be missed because of RTTs or slow fsyncs alone.
 bool
 HasBottleneck(const study::Capacity& capacity)
@@ -38,6 +35,22 @@ LimitClause(const study::LoadPoint& limit)
     return limit.IsOverloaded() ? "it is overloaded" : "requests fail with \"" + limit.error + '"';
 }
 
+/// Empty unless another leader sustains clearly more.
+std::string
+LeadersOfCapacity(const study::Capacity& capacity)
+{
+    const auto& rates = capacity.byLeader;
+    if (rates.empty() ||
+        rates.back().first <= rates.front().first * (1 + 2 * study::CAPACITY_WITHIN))
+    {
+        return "";
+    }
+    return fmt::format("That is with {} as the leader, and it sustains {}/s if {} leads.",
+                       rates.front().second,
+                       ThreeDigits(rates.back().first),
+                       rates.back().second);
+}
+
 Headline
 CapacityHeadline(const study::Capacity& capacity)
 {
@@ -50,7 +63,8 @@ CapacityHeadline(const study::Capacity& capacity)
                  confirmed,
                  bottleneck,
                  free,
-                 elected] = capacity;
+                 transport,
+                 byLeader] = capacity;
     const auto within = target ? " with p99 at most " + SpokenTime(*target) : "";
     if (!best)
     {
@@ -63,7 +77,8 @@ CapacityHeadline(const study::Capacity& capacity)
                     : fmt::format("{} does not sustain any rate that was tried: even at {}/s, {}.",
                                   scenario,
                                   ThreeDigits(limit->offered),
-                                  LimitClause(*limit))};
+                                  LimitClause(*limit)),
+                LeadersOfCapacity(capacity)};
     }
     Headline headline{fmt::format(
         "{} sustains {}{} requests per second{}{}.",
@@ -72,6 +87,7 @@ CapacityHeadline(const study::Capacity& capacity)
         ThreeDigits(best->offered),
         servers > 1 ? fmt::format(" from {} API servers together", servers) : "",
         within)};
+    headline.Add(LeadersOfCapacity(capacity));
     headline.Add(fmt::format("In a run of {} at that rate, mean latency is {} and p99 is {}.",
                              SpokenMs(1000 * best->seconds),
                              SpokenMs(best->latency.mean),
@@ -102,13 +118,6 @@ std::vector<Warning>
 CapacityWarnings(const study::Capacity& capacity)
 {
     std::vector<Warning> warnings;
-    if (capacity.leaderIsElected)
-    {
-        warnings.push_back({"elected-leader",
-                            "this holds for the leader " + capacity.curve.front().leader +
-                                ", which won the election with this seed; check the others with "
-                                "--set leader=MEMBER"});
-    }
     if (capacity.best && capacity.limit && !capacity.confirmed)
     {
         warnings.push_back({"too-short",
@@ -125,25 +134,6 @@ CapacityWarnings(const study::Capacity& capacity)
                                     "confidence intervals"});
         }
     }
-    const auto near = std::ranges::find_if(capacity.curve, [&](const study::LoadPoint& point) {
-        return capacity.target &&
-               point.latency.p99 > (1 - NOISE_OF_P99) * Milliseconds(*capacity.target);
-    });
-    if (capacity.best && near != capacity.curve.end() &&
-        near->offered < (1 - 2 * study::CAPACITY_WITHIN) * capacity.best->offered)
-    {
-        warnings.push_back({"flat-curve",
-                            "p99 is already close to the target at " + ThreeDigits(near->offered) +
-                                "/s, so another seed can give a very different rate"});
-    }
-    else if (capacity.best && capacity.target &&
-             capacity.best->highestP99 > Milliseconds(*capacity.target))
-    {
-        warnings.push_back({"flat-curve",
-                            "the 95 % interval of p99 at this rate extends to " +
-                                SpokenMs(capacity.best->highestP99) +
-                                ", so another seed can miss the target; leave a margin"});
-    }
     // The other warnings of a run are about its length, which the search chose.
     std::ranges::copy_if((capacity.best ? capacity.best : capacity.limit)->warnings,
                          std::back_inserter(warnings),
@@ -151,7 +141,7 @@ CapacityWarnings(const study::Capacity& capacity)
                              return each.code == "assumed-disk-tail" ||
                                     each.code == "lagging-member" || each.code == "needs-packets" ||
                                     each.code == "loss-limited" || each.code == "default-queue" ||
-                                    each.code == "deep-queue-loss" || each.code == "large-cluster";
+                                    each.code == "deep-queue-loss";
                          });
     if (!capacity.freeOfCharge.empty())
     {
@@ -261,12 +251,19 @@ CapacityJson(const study::Capacity& capacity)
     {
         warnings.push_back({{"code", code}, {"message", message}});
     }
+    auto byLeader = Json::object();
+    for (const auto& [rate, leader] : capacity.byLeader)
+    {
+        byLeader[leader] = rate;
+    }
     return {{"scenario", capacity.scenario},
             {"answer", CapacityHeadline(capacity).sentence},
             {"target_p99_ms", capacity.target ? Json(Milliseconds(*capacity.target)) : Json()},
             {"capacity_per_s", capacity.best ? Json(capacity.best->offered) : Json()},
             {"limit_per_s", capacity.limit ? Json(capacity.limit->offered) : Json()},
             {"bottleneck", HasBottleneck(capacity) ? UtilizationJson(capacity.bottleneck) : Json()},
+            {"capacity_by_leader", byLeader},
+            {"transport", capacity.transport},
             {"free_of_charge", capacity.freeOfCharge},
             {"warnings", warnings},
             {"curve", curve}};

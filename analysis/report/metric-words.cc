@@ -15,7 +15,7 @@ namespace
 {
 
 MeanInterval
-MeanReading(const std::vector<study::Reading>& readings, double study::Reading::*field)
+MeanReading(const std::vector<Reading>& readings, double Reading::*field)
 {
     std::vector<double> values;
     std::ranges::transform(readings, std::back_inserter(values), field);
@@ -31,8 +31,6 @@ struct ValueWording
 ValueWording
 WordingOf(const study::MetricInfo& metric, const study::Runs& runs)
 {
-    using study::Reading;
-    using study::Unbounded;
     auto readings = study::ReadingsIn(runs, metric);
     const auto [count, mean, halfWidth] = MeanReading(readings, &Reading::value);
     if (count == 0)

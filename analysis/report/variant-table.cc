@@ -66,6 +66,43 @@ OutcomeIn(const study::Verdict& verdict, const study::MetricInfo& metric)
                : std::optional(found->outcome);
 }
 
+/// A row below the first mean latency: "46 to 127 ms".
+void
+AddRangesOverLeaders(const std::vector<study::Contender>& all,
+                     const std::vector<study::MetricInfo>& metrics,
+                     Rows& rows)
+{
+    const auto metric =
+        std::ranges::find(metrics, study::MetricSource::LATENCY, &study::MetricInfo::source);
+    if (metric == metrics.end())
+    {
+        return;
+    }
+    std::vector<std::string> row = {"  depending on the leader"};
+    bool anyDepends = false;
+    for (const auto& each : all)
+    {
+        std::vector<double> means;
+        for (const auto& [leader, runs] : study::RunsByLeader(each.runs))
+        {
+            if (const auto mean = study::MeanIn(runs, *metric); mean && mean->IsBounded())
+            {
+                means.push_back(mean->value);
+            }
+        }
+        const bool depends = means.size() > 1;
+        anyDepends |= depends;
+        row.push_back(
+            depends ? AmountSpan(*metric, std::ranges::min(means), std::ranges::max(means)) : "");
+        row.back() += all.size() > 2 && row.size() > 2 ? "  " : ""; // in place of an outcome's mark
+    }
+    row.resize(rows.back().size());
+    if (anyDepends)
+    {
+        rows.insert(rows.begin() + 2 + (metric - metrics.begin()), row);
+    }
+}
+
 Rows
 MetricsAsRows(const std::vector<study::Contender>& all,
               const std::vector<study::MetricInfo>& metrics,
@@ -101,6 +138,7 @@ MetricsAsRows(const std::vector<study::Contender>& all,
             }
         }
     }
+    AddRangesOverLeaders(all, metrics, rows);
     if (all.size() == 2)
     {
         rows[0].insert(rows[0].end(), {"change", ""});
@@ -212,9 +250,16 @@ VariantTable(const std::vector<study::Contender>& all,
              const study::DecidingMetric& by)
 {
     const auto seeds = all.front().runs.size();
-    const auto means =
-        seeds > 1 ? fmt::format("  Means over {} seeds, with 95 % confidence intervals.\n", seeds)
-                  : "";
+    const bool hasLeaders = std::ranges::any_of(all, [](const study::Contender& each) {
+        return !each.runs.begin()->second.facts.leaders.empty();
+    });
+    std::string means = hasLeaders ? "  Means over all leaders.\n" : "";
+    if (seeds > 1)
+    {
+        means = fmt::format("  Means over {}{} seeds, with 95 % confidence intervals.\n",
+                            hasLeaders ? "all leaders and " : "",
+                            seeds);
+    }
     if (all.size() > MOST_SIDE_BY_SIDE)
     {
         return Indented(ColumnsPart(VariantsAsRows(all, metrics), 1, means));

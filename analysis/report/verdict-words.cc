@@ -131,10 +131,9 @@ class PairWords
     {
         const auto* endless = FirstThat([this](const Contrast& each) {
             return MayBeWorse(each) &&
-                   std::ranges::any_of(study::ReadingsIn(m_variant.runs, *each.metric),
-                                       [](const study::Reading& reading) {
-                                           return reading.unbounded != study::Unbounded::NO;
-                                       });
+                   std::ranges::any_of(
+                       study::ReadingsIn(m_variant.runs, *each.metric),
+                       [](const Reading& reading) { return reading.unbounded != Unbounded::NO; });
         });
         if (const auto* doubt = endless != nullptr ? endless : FirstThat(MayBeWorse))
         {
@@ -230,11 +229,9 @@ class PairWords
         };
         const auto fails = [&](const study::Runs& runs, const Contrast& each) {
             const auto readings = study::ReadingsIn(runs, *each.metric);
-            return !readings.empty() &&
-                   std::ranges::all_of(readings, [&](const study::Reading& reading) {
-                       return reading.unbounded != study::Unbounded::NO ||
-                              (isQuorum(each) && reading.value > 0);
-                   });
+            return !readings.empty() && std::ranges::all_of(readings, [&](const Reading& reading) {
+                return reading.unbounded != Unbounded::NO || (isQuorum(each) && reading.value > 0);
+            });
         };
         const auto* shared = FirstThat([&](const Contrast& each) {
             return each.tendency == Contrast::SAME && fails(m_baseline.runs, each) &&
@@ -399,80 +396,10 @@ OfEachVariant(const std::vector<Contender>& all, TextOf textOf)
     return {seen.size() > 1 ? list : *seen.begin(), seen.size() > 1};
 }
 
-bool
-IsElected(const Contender& variant, const study::MetricInfo& metric)
-{
-    const auto& readings = variant.runs.begin()->second.byPath;
-    return readings.contains(metric.path) && readings.at(metric.path).hasRandomLeader;
-}
-
-/// The metric whose leaders a verdict depends on. What clients see also depends on the member that succeeds
-/// a configured leader, but the time until it is elected does not.
-study::MetricInfo
-MetricWithLeaders(const std::vector<Contender>& all, const ComparisonAnswer& answer)
-{
-    auto named = answer.metric && answer.metric->source != study::MetricSource::EXACT &&
-                         answer.metric->source != study::MetricSource::QUORUM
-                     ? *answer.metric
-                     : study::MetricNamed("write_mean_ms");
-    if ((named.group & (metric_group::LATENCY | metric_group::CLIENTS)) != 0)
-    {
-        for (const auto& metric : {named,
-                                   study::MetricNamed("degraded_write_mean_ms"),
-                                   study::MetricNamed("degraded_read_mean_ms")})
-        {
-            const auto lacksIt = [&](const auto& each) {
-                return study::ReadingsIn(each.runs, metric).empty();
-            };
-            if (std::ranges::none_of(all, lacksIt) &&
-                std::ranges::any_of(all, [&](const auto& each) { return IsElected(each, metric); }))
-            {
-                return metric;
-            }
-        }
-    }
-    return named;
-}
-
 /// What else differs between the variants, and may explain their results.
 void
 AddConfounders(const std::vector<Contender>& all, ComparisonAnswer& answer)
 {
-    const auto metric = MetricWithLeaders(all, answer);
-    const auto& path = metric.path;
-    const auto [leaders, leadersDiffer] = OfEachVariant(all, [&](const study::RunReadings& run) {
-        const auto reading = run.byPath.contains(path) ? run.byPath.at(path) : study::Reading();
-        const auto& each = reading.leaders;
-        return each.empty()                  ? "none"
-               : each.front() == each.back() ? each.back()
-                                             : each.front() + " and later " + each.back();
-    });
-    const auto hasOneLeader = [&metric](const Contender& each) {
-        const auto readings = study::ReadingsIn(each.runs, metric);
-        return std::ranges::adjacent_find(
-                   readings, std::not_equal_to(), &study::Reading::leaders) == readings.end();
-    };
-    const auto isElected = [&metric](const Contender& each) { return IsElected(each, metric); };
-    const auto elected = std::ranges::find_if(all, isElected);
-    const auto lacksRequests = [&metric](const Contender& each) {
-        return std::ranges::any_of(study::ReadingsIn(each.runs, metric),
-                                   [](const auto& reading) { return reading.leaders.empty(); });
-    };
-    const bool byChance = elected != all.end() && std::ranges::none_of(all, lacksRequests);
-    if (byChance && std::ranges::all_of(all, hasOneLeader))
-    {
-        const auto where = std::ranges::all_of(all, isElected) ? "" : " " + elected->mark;
-        answer.headline.Add(leadersDiffer
-                                ? "The runs elected different leaders (" + leaders + ")."
-                                : "This holds for the leader " + leaders + ", elected by chance" +
-                                      where + ". Another leader can change it.");
-    }
-    else if (byChance && std::ranges::any_of(all, hasOneLeader))
-    {
-        const auto& same = *std::ranges::find_if(all, hasOneLeader);
-        answer.headline.Add(Capitalized(same.mark) +
-                            ", every seed had the same leader, and the values hold only for it.");
-    }
     if (const auto [versions, differ] =
             OfEachVariant(all, [](const auto& run) { return run.facts.version; });
         differ)

@@ -23,6 +23,8 @@ constexpr double NOTICEABLE_WAIT_MS = 1;
 constexpr double SATURATED_LINE = 0.85;
 /// In a short interval, a line is only saturated if it has hardly any gap.
 constexpr double SATURATED_INTERVAL = 0.95;
+/// Every node has a default interface, so results list only those that are at least so busy.
+constexpr double NOTICEABLE_UTILIZATION = 0.25;
 
 bool
 RequestsWaitFor(std::size_t traffic)
@@ -106,6 +108,17 @@ AddTimes(const LineHistory& history, LineUse& use)
     }
 }
 
+bool
+IsNoticeable(const LineHistory& history)
+{
+    LineCount all;
+    for (const auto& counts : history.counts)
+    {
+        std::ranges::for_each(counts, [&all](const LineCount& count) { all.Add(count); });
+    }
+    return all.dropped > 0 || all.busy > NOTICEABLE_UTILIZATION * (history.end - history.begin);
+}
+
 std::optional<TraceExtremes>
 ExtremesOf(const LinkTrace& trace, Duration length)
 {
@@ -187,12 +200,17 @@ AddLineUse(const LineConfig& line,
            const LineHistory& history,
            RunResult& result)
 {
+    if (line.isDefaultInterface && !IsNoticeable(history))
+    {
+        return;
+    }
     const auto& [first, second] = line.ends;
     LineUse use{direction == 0 ? first : second,
                 direction == 0 ? second : first,
                 line.link.rate.bitsPerSecond,
-                line.link.queue,
+                line.link.QueueLength(),
                 line.link.queueDiscipline};
+    use.isDefaultInterface = line.isDefaultInterface;
     LineCount all;
     for (std::size_t traffic = 0; traffic < TRAFFIC_CLASS_NAMES.size(); ++traffic)
     {

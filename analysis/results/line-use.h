@@ -53,6 +53,7 @@ struct LineUse
     std::optional<Duration> backgroundStart = {};
     std::optional<Duration> backgroundEnd = {};
     std::optional<TraceExtremes> trace = {};
+    bool isDefaultInterface = false; //!< See LineConfig.
     bool operator==(const LineUse&) const = default;
 
     /// "fra->ams", "e1:out" or "e1:in"

@@ -7,6 +7,7 @@
 #include "analysis/results/harm.h"
 #include "analysis/results/line-use.h"
 #include "analysis/results/outcomes.h"
+#include "analysis/results/reading.h"
 #include "analysis/results/run-course.h"
 #include "analysis/results/timelines.h"
 #include "analysis/results/traffic.h"
@@ -209,6 +210,8 @@ struct RunFacts
     bool hadControlRun = false;            //!< Whether `bottleneck` is that of a control run.
     std::optional<Settling> settling = {}; //!< Only if the run went on until it had settled.
     std::optional<HealthyHarm> withoutFaults = {}; //!< If a control run found any.
+    /// If the scenario was run with several leaders: all of them, beginning with this run's.
+    std::vector<LeaderReadings> leaders = {};
     bool operator==(const RunFacts&) const = default;
 };
 

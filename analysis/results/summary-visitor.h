@@ -96,9 +96,10 @@ class SummaryVisitor
     void Named(std::string_view name,
                const ResultKey& each,
                std::vector<T>& list,
-               std::string T::*key)
+               std::string T::*key,
+               InFile in = InFile::ALWAYS)
     {
-        Group({name}, InFile::ALWAYS, [&] {
+        Group({name}, in, [&] {
             Names names;
             for (const auto& entry : list)
             {
@@ -197,5 +198,7 @@ void Describe(SummaryVisitor& v, Settling& s);
 void Describe(SummaryVisitor& v, HealthyHarm& h);
 void Describe(SummaryVisitor& v, Conditions& c);
 void Describe(SummaryVisitor& v, ClientView& c);
+void Describe(SummaryVisitor& v, Reading& r);
+void Describe(SummaryVisitor& v, LeaderReadings& l);
 
 } // namespace etcdlab

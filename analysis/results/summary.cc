@@ -159,6 +159,12 @@ Describe(SummaryVisitor& v, LineUse& l)
             l.backgroundEnd);
     v.Field({"trace", "", "the worst values that the line's trace reached, if it has one"},
             l.trace);
+    v.Field({"default_interface",
+             "",
+             "present for the interface that a node has by default, which is listed only if it was "
+             "busy for a quarter of the time, or dropped packets"},
+            l.isDefaultInterface,
+            OnlyIf(l.isDefaultInterface));
 }
 
 void
@@ -355,6 +361,31 @@ DescribeWaits(SummaryVisitor& v, Summary& s)
           OnlyIf(!s.watchDelay.empty()));
 }
 
+void
+DescribeLeaders(SummaryVisitor& v, std::vector<LeaderReadings>& leaders)
+{
+    v.Named("leaders",
+            {"<member>",
+             "",
+             "present if [several leaders](results.md#every-leader) were simulated. The keys above "
+             "describe the run with the first"},
+            leaders,
+            &LeaderReadings::leader,
+            OnlyIf(!leaders.empty()));
+    std::map<std::string, double> means;
+    for (const auto& [metric, mean] : MeanOverLeaders(leaders))
+    {
+        if (!mean.standsIn && mean.unbounded != Unbounded::FAILED)
+        {
+            means[metric] = SixDecimals(mean.value);
+        }
+    }
+    v.Map("mean_over_leaders",
+          {"<metric>", "", "the mean of its values in `leaders`, in which each member counts once"},
+          means,
+          OnlyIf(!leaders.empty()));
+}
+
 } // namespace
 
 void
@@ -371,7 +402,7 @@ Describe(SummaryVisitor& v, Summary& s)
             OnlyIf(!f.defaults.empty()));
     v.Field({"seed", "", "the random seed"}, f.seed);
     v.Field({"accounting", "", "the model of a forwarded write: `etcd` or `thesis`"}, f.accounting);
-    v.Field({"transport", "", "the scenario's transport; `ns-3` in an ns-3 program"},
+    v.Field({"transport", "", "the transport that ran; `ns-3` in an ns-3 program"},
             f.transport,
             InFile::NEWER);
     v.Field({"simulated_time_s", "s", "time at which the last measured request ended"},
@@ -474,6 +505,7 @@ Describe(SummaryVisitor& v, Summary& s)
     v.Field({"clients", "", "the [clients' view](results.md#availability)"}, f.clients);
     v.Field({"outcomes", "", "outages, leader changes and the results of the consistency checks"},
             f.outcomes);
+    DescribeLeaders(v, f.leaders);
 }
 
 std::string

@@ -142,6 +142,17 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, Simulate
     world.GetWan().EndCapture();
 }
 
+void
+ClearLog(const RunWatch& watch)
+{
+    if (watch.log != nullptr)
+    {
+        RunLog empty;
+        empty.limit = watch.log->limit;
+        *watch.log = std::move(empty);
+    }
+}
+
 SimulatedRun
 RunOnce(const Scenario& scenario, const RunWatch& watch, bool isKnownOverload = false)
 try
@@ -168,12 +179,7 @@ try
 }
 catch (const OverloadedWarmUp& overloaded)
 {
-    if (watch.log != nullptr)
-    {
-        RunLog empty;
-        empty.limit = watch.log->limit;
-        *watch.log = std::move(empty);
-    }
+    ClearLog(watch);
     return RunOnce(overloaded.instead, watch, true);
 }
 
@@ -254,13 +260,10 @@ AddControl(SimulatedRun& run, const RunWatch& watch)
     run.result.facts.withoutFaults = HarmOfHealthyRun(control->result.facts);
 }
 
-} // namespace
-
 RunResult
-RunScenario(const Scenario& scenario, const RunWatch& watch)
-try
+RunWithTransport(Scenario scenario, const std::string& transport, const RunWatch& watch)
 {
-    CheckRunSize(scenario);
+    scenario.transport = transport;
     auto run = RunOnce(scenario, watch);
     if (run.mayBeUnhealthy && watch.runsControl)
     {
@@ -273,6 +276,29 @@ try
     AddSteadyState(
         run.scenario, AnalyzeWithOverload(run.scenario, run.result, run.overload), run.result);
     return std::move(run.result);
+}
+
+} // namespace
+
+RunResult
+RunScenario(const Scenario& scenario, const RunWatch& watch)
+try
+{
+    CheckRunSize(scenario);
+    if (scenario.transport != Scenario::AUTO_TRANSPORT)
+    {
+        return RunWithTransport(scenario, scenario.transport, watch);
+    }
+    if (watch.capture.empty())
+    {
+        auto result = RunWithTransport(scenario, scenario.FirstTransport(), watch);
+        if (!NeedsPackets(result.facts))
+        {
+            return result;
+        }
+        ClearLog(watch);
+    }
+    return RunWithTransport(scenario, "tcp", watch);
 }
 catch (const std::bad_alloc&)
 {

@@ -98,6 +98,9 @@ struct RunWatch
 /**
  * Simulate a scenario and collect its results. A terminal on standard error shows the progress.
  *
+ * It is one run: without a `leader`, the members elect one. With the transport "auto", it is simulated again
+ * with packets if it turns out to need them.
+ *
  * RunController leads it until its answer is known. If a run with faults gives reason to, a control run
  * without them follows, during which `watch` sees the finished run. Requests that would wait for ever end
  * the run, with a warning.

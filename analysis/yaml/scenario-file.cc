@@ -101,7 +101,7 @@ class ScenarioShortener
         const auto original = value;
         for (const auto& [key, unused] : original.items())
         {
-            const bool required = &value == &m_document && (key == "name" || key == "defaults");
+            const bool required = &value == &m_document && key == "name";
             auto without = value;
             without.erase(key);
             if (!required && !TryReplacing(value, std::move(without)) && key != "profile")
@@ -139,10 +139,9 @@ WriteDelayAsRtt(nlohmann::ordered_json& link)
 std::string
 ScenarioFileText(const Scenario& scenario, const std::filesystem::path& file)
 {
-    nlohmann::ordered_json document = {
-        {"name", scenario.name}, {"description", scenario.description}, {"defaults", ""}};
+    nlohmann::ordered_json document = {{"name", scenario.name},
+                                       {"description", scenario.description}};
     document.update(DecodeOrderedJson(ShortScenario(scenario)));
-    document["defaults"] = scenario.defaults.empty() ? CURRENT_DEFAULTS : scenario.defaults;
     document = ScenarioShortener(std::move(document)).Shorten();
     if (document.contains("default_link"))
     {

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "helper/scenario/document.h"
-#include "helper/scenario/migrate/older-defaults.h"
 #include "helper/scenario/scenario.h"
 
 #include <nlohmann/json.hpp>
@@ -15,8 +14,7 @@ namespace etcdlab
 {
 
 /// The text of a scenario file, in the format that DocumentText chooses. It has only what differs
-/// from the defaults, and the key `defaults`, so that the file keeps its meaning in later releases.
-/// That key is CURRENT_DEFAULTS unless the scenario names an older release.
+/// from the defaults.
 std::string ScenarioFileText(const Scenario& scenario, const std::filesystem::path& file);
 
 /// A document as YAML if the file's name ends in .yaml or .yml, and as JSON otherwise. The text ends

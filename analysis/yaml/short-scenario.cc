@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/yaml/short-scenario.h"
 
+#include "helper/scenario/dependent-defaults.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
 
@@ -57,6 +58,22 @@ Difference(const OrderedJson& whole, const OrderedJson& defaults)
     return difference;
 }
 
+/// The rate is a default only if nothing asks for a closed loop, which in turn needs one of its own keys.
+void
+AddDefaultsOfLoad(const Scenario& scenario, OrderedJson& defaults)
+{
+    const auto& load = scenario.workload;
+    const WorkloadConfig plain;
+    const bool statesCount = !scenario.kubernetes && !scenario.AutomaticLengths().count &&
+                             (load.count != plain.count || !defaults.contains("count"));
+    const bool isClosed = statesCount || load.thinkTime != plain.thinkTime || load.rate == 0;
+    defaults["rate"] = FormatNumber(isClosed ? 0 : DefaultRate(scenario), "/s");
+    if (load.rate == 0 && !scenario.kubernetes && !statesCount && load.type.name != "replay")
+    {
+        defaults.erase("concurrency");
+    }
+}
+
 } // namespace
 
 std::string
@@ -70,11 +87,7 @@ ShortScenario(const Scenario& scenario)
     open.workload.warmup = plain.workload.warmup;
     plain.automatic = scenario.HasSteadyState() ? plain.automatic : open.AutomaticLengths();
     auto defaults = SettingsOf(plain);
-    if (scenario.HasFaults() && !scenario.kubernetes && scenario.workload.rate == 0 &&
-        scenario.workload.count == plain.workload.count)
-    {
-        defaults["workload"].erase("concurrency"); // which keeps the closed loop
-    }
+    AddDefaultsOfLoad(scenario, defaults["workload"]);
     auto linkDefaults = std::exchange(defaults["default_link"], nullptr);
     linkDefaults.erase("delay"); // each link says its own
     auto difference = Difference(SettingsOf(scenario), defaults);

@@ -187,7 +187,8 @@ CheckNetwork(const Scenario& scenario, const Document& document)
         scenario.transport == "message" && !what.empty())
     {
         document.Fail("/transport",
-                      "the transport \"message\" cannot model " + what + ": expected \"tcp\"");
+                      "the transport \"message\" cannot model " + what +
+                          ": expected \"auto\" or \"tcp\"");
     }
 }
 

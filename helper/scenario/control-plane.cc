@@ -44,10 +44,10 @@ AffectedNode(const FaultConfig& fault,
 
 } // namespace
 
-std::vector<std::string>
-ControlPlaneNodes(const Scenario& scenario, const std::string& leader)
+std::string
+StatedLeaseHolder(const Scenario& scenario, const std::string& leader)
 {
-    auto nodes = scenario.ClientNodes();
+    const auto nodes = scenario.ClientNodes();
     auto holder = scenario.kubernetes ? scenario.kubernetes->leaderElection.holder : "";
     auto faults = scenario.faults;
     std::stable_sort(
@@ -56,6 +56,15 @@ ControlPlaneNodes(const Scenario& scenario, const std::string& leader)
     {
         holder = holder.empty() ? AffectedNode(fault, nodes, scenario.topology, leader) : holder;
     }
+    return holder;
+}
+
+std::vector<std::string>
+ControlPlaneNodes(const Scenario& scenario, const std::string& leader)
+{
+    auto nodes = scenario.ClientNodes();
+    const auto stated = StatedLeaseHolder(scenario, leader);
+    const auto holder = stated.empty() ? leader : stated; // The order of the names does not matter.
     std::stable_partition(
         nodes.begin(), nodes.end(), [&holder](const auto& node) { return node == holder; });
     return nodes;

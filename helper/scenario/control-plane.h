@@ -10,8 +10,12 @@
 namespace etcdlab
 {
 
+/// The node that the scenario names as the holder of the leader-election leases, or else the one that its
+/// first fault hits. Empty if there is neither. @param leader etcd's leader, for faults that target it
+std::string StatedLeaseHolder(const Scenario& scenario, const std::string& leader);
+
 /// The nodes of the API servers, beginning with the one that initially holds the leases and the
-/// virtual IP. @param leader etcd's leader, for faults that target it
+/// virtual IP. That is StatedLeaseHolder, or else the leader's node.
 std::vector<std::string> ControlPlaneNodes(const Scenario& scenario, const std::string& leader);
 
 /// Whether a probe measures the API's availability. Without a reason, it would only add load.

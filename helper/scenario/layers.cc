@@ -3,7 +3,7 @@
 
 #include "helper/scenario/composed-names.h"
 #include "helper/scenario/document-format.h"
-#include "helper/scenario/migrate/older-defaults.h"
+#include "helper/scenario/migrate/recorded-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "helper/scenario/string-settings.h"
 #include "model/base/json-text.h"
@@ -351,7 +351,7 @@ class Loader
         }
         RestoreStrings(document, "", "");
         ComposeNames(document);
-        KeepPrivateLinks(document.value);
+        MigrateEffectiveScenario(document.value);
         Document merged;
         if (Gives(document.value, "extends"))
         {

@@ -2,10 +2,12 @@
 #include "helper/scenario/read-scenario.h"
 
 #include "helper/scenario/checks.h"
+#include "helper/scenario/dependent-defaults.h"
 #include "helper/scenario/distribution.h"
 #include "helper/scenario/json-reader.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/migrate/older-defaults.h"
+#include "helper/scenario/migrate/recorded-scenario.h"
 #include "helper/scenario/modelled-versions.h"
 #include "helper/scenario/read-network-files.h"
 #include "model/base/json-text.h"
@@ -23,23 +25,9 @@ TakeAutomatic(nlohmann::json& document, const char* key)
     const auto workload = document.find("workload");
     if (workload == document.end() || !workload->contains(key) || (*workload)[key].is_null())
     {
-        return HasAutomaticLengths(document) && !document.contains("automatic");
+        return !document.contains("automatic");
     }
     return (*workload)[key] == "auto" && workload->erase(key) > 0;
-}
-
-/// A closed loop stops sending while its requests hang, so it would hide what faults do to clients.
-void
-UseOpenLoopUnderFaults(Scenario& scenario, const nlohmann::json& document)
-{
-    auto& workload = scenario.workload;
-    if (scenario.HasFaults() && !scenario.kubernetes && workload.type.name != "replay" &&
-        HasDefaultLoad(document))
-    {
-        workload.rate = WorkloadConfig::RATE_UNDER_FAULTS;
-        workload.staggered =
-            workload.staggered || !Gives(document.value("workload", nlohmann::json()), "staggered");
-    }
 }
 
 Scenario
@@ -50,6 +38,7 @@ Read(Document document, const std::string& label, const std::vector<std::string>
         ApplySetting(document, setting);
     }
     InlineNetworkFiles(document);
+    MigrateAssignedScenario(document.value);
     AddOlderDefaults(document.value);
     AddDistributionDefaults(document);
     UseModelledVersions(document);
@@ -67,7 +56,7 @@ Read(Document document, const std::string& label, const std::vector<std::string>
     JsonReader reader(leaf, document.value, "", scenario);
     Describe(reader, scenario);
     reader.Finish();
-    UseOpenLoopUnderFaults(scenario, document.value);
+    AddDependentDefaults(scenario, document.value);
     const auto saved = scenario.automatic.value_or(AutomaticConfig());
     scenario.automatic = {automatic.count || saved.count, automatic.warmup || saved.warmup};
     const auto applies = scenario.AutomaticLengths();

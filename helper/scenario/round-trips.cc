@@ -50,4 +50,16 @@ RoundTrips::ToMajority(const std::string& leader) const
     return all[m_quorum.Others(all.size())];
 }
 
+std::vector<std::string>
+MembersThatCanLead(const Scenario& scenario)
+{
+    const RoundTrips trips(scenario);
+    auto members = scenario.topology.members;
+    std::erase_if(members, [&](const std::string& name) {
+        const auto& member = scenario.Member(name);
+        return trips.ToMajority(name) >= member.electionTimeout - member.heartbeatInterval;
+    });
+    return members;
+}
+
 } // namespace etcdlab

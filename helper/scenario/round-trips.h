@@ -40,4 +40,9 @@ class RoundTrips
     QuorumRule m_quorum;
 };
 
+/// Those whose leadership can last. A new leader checks at its tenth tick whether a quorum has responded, and
+/// steps down if not (raft/raft.go: CheckQuorum). That is 9 to 10 ticks after its election.
+/// test/system/trust-test.cc, ElectionThreshold, tests this.
+std::vector<std::string> MembersThatCanLead(const Scenario& scenario);
+
 } // namespace etcdlab

@@ -163,6 +163,46 @@ NeedsLine(const LinkConfig& link)
     return link.shared.value_or(false) || link.queueDiscipline != DROP_TAIL || !link.trace.empty();
 }
 
+/// Also the rates that its trace or a fault may give it.
+DataRate
+HighestRate(const LinkConfig& link, const std::vector<FaultConfig>& faults)
+{
+    auto highest = link.rate;
+    for (const auto& step : link.trace)
+    {
+        highest = std::max(highest, step.change.rate.value_or(highest));
+    }
+    for (const auto& fault : faults)
+    {
+        highest = std::max(highest, fault.Find<DataRate>("rate").value_or(highest));
+    }
+    return highest;
+}
+
+/// For each node with a link. It takes the place of its fastest link's queue, so it has the same.
+std::map<std::string, LineConfig>
+DefaultInterfaces(const Scenario& scenario)
+{
+    std::map<std::string, LineConfig> interfaces;
+    for (const auto& [ends, built] : BuiltLinks(scenario))
+    {
+        const LinkConfig link{.rate = HighestRate(*built.config, scenario.faults),
+                              .queue = built.config->queue,
+                              .queueDiscipline = built.config->queueDiscipline};
+        const auto size = [](const LinkConfig& each) {
+            return std::pair(each.rate, each.QueueLength());
+        };
+        for (const auto& node : {ends.first, ends.second})
+        {
+            if (!interfaces.contains(node) || size(link) > size(interfaces[node].link))
+            {
+                interfaces[node] = {.ends = {node, ""}, .link = link, .isDefaultInterface = true};
+            }
+        }
+    }
+    return interfaces;
+}
+
 } // namespace
 
 std::vector<std::string>
@@ -217,7 +257,9 @@ Scenario::AllLines() const
             }
         }
     }
-    for (const auto& node : interfaces.empty() ? std::vector<std::string>() : Nodes())
+    const auto implied =
+        defaultInterfaces ? DefaultInterfaces(*this) : std::map<std::string, LineConfig>();
+    for (const auto& node : Nodes())
     {
         // The workers of a site are one node here, but do not share one interface.
         const bool isGroup = node == WorkersNode(topology.SiteOf(node));
@@ -230,6 +272,10 @@ Scenario::AllLines() const
                 const LinkConfig link{.rate = rate, .queue = queue, .queueDiscipline = discipline};
                 lines.try_emplace({node, ""}, LineConfig{{node, ""}, link});
             }
+        }
+        if (!isGroup && implied.contains(node))
+        {
+            lines.try_emplace({node, ""}, implied.at(node));
         }
     }
     std::vector<LineConfig> all;
@@ -308,10 +354,14 @@ Scenario::WhatNeedsPackets() const
                : "";
 }
 
-void
-Scenario::UseFastestTransport()
+std::string
+Scenario::FirstTransport() const
 {
-    transport = WhatNeedsPackets().empty() ? "message" : transport == "message" ? "tcp" : transport;
+    if (transport != AUTO_TRANSPORT)
+    {
+        return transport;
+    }
+    return WhatNeedsPackets().empty() ? "message" : "tcp";
 }
 
 } // namespace etcdlab

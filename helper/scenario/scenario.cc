@@ -17,7 +17,7 @@ Scenario::Complete()
     {
         config.Complete();
     }
-    client.tls = client.tls.value_or(kubernetes.has_value());
+    client.tls = client.tls.value_or(true);
     const auto nodes = Nodes();
     for (auto& [site, inSite] : topology.sites)
     {
@@ -130,7 +130,8 @@ Scenario::LeavesLatencyToChance() const
     };
     return HasOwnNetwork() || leaderPolicy || FreeOfCharge().size() < 2 ||
            std::any_of(all.begin(), all.end(), isRandom) || !background.empty() ||
-           MixedOperations(workload).size() != 1 || workload.arrivals != "even" ||
+           MixedOperations(workload).size() != 1 ||
+           (workload.rate > 0 && workload.arrivals != "even") ||
            workload.valueDistribution != "constant";
 }
 
@@ -213,6 +214,13 @@ Scenario::ProxyNodes() const
         return {};
     }
     return proxy->OnApiServers() ? ClientNodes() : proxy->listenAddress;
+}
+
+bool
+Scenario::ProxySpreadsConnections() const
+{
+    return proxy && Endpoints() == "proxy" &&
+           !Contains({"leader", "pinned"}, proxy->targetPolicy.name);
 }
 
 std::uint64_t

@@ -5,6 +5,7 @@
 #include "helper/scenario/failure-rate.h"
 #include "helper/scenario/until-config.h"
 #include "helper/topology/topology.h"
+#include "model/base/contains.h"
 #include "model/base/routes.h"
 #include "model/client/client-config.h"
 #include "model/etcd/member-config.h"
@@ -41,13 +42,17 @@ struct Scenario
 {
     /// The `transport` of a scenario that describes the applications of a user's ns-3 program.
     static constexpr const char* OWN_NETWORK = "ns-3";
+    /// The `transport` with which RunScenario chooses one.
+    static constexpr const char* AUTO_TRANSPORT = "auto";
+    /// The `leader` of a file that asks for one election by chance.
+    static constexpr const char* ELECTED = "elected";
 
     std::string name;        //!< by default the file's name without directory and ".json"
     std::string description; //!< what the scenario shows, one line
     std::string defaults;    //!< the release whose defaults it was written for; empty: this one
     std::uint64_t seed = 1;
     Accounting accounting = Accounting::ETCD;
-    std::string transport = "tcp"; //!< a registered transport: "tcp", "message"
+    std::string transport = AUTO_TRANSPORT; //!< a registered transport: "tcp", "message"
     TopologyConfig topology;
     std::optional<PrometheusConfig> prometheus;
     std::map<NodePair, LinkConfig> links;  //!< between two nodes, or between or in sites
@@ -75,6 +80,9 @@ struct Scenario
     std::vector<std::string> readerNotes = {};
     std::optional<QuorumRule> quorum = {};
     std::optional<LeaderPolicyConfig> leaderPolicy = {};
+    /// Whether a command runs a scenario without a `leader` once, instead of with each possible leader.
+    bool leaderIsElected = false;
+    bool defaultInterfaces = true;
 
     bool operator==(const Scenario&) const = default;
 
@@ -123,8 +131,8 @@ struct Scenario
     /// All links as they are built: between NetworkNodes, with both `delay_factor`s applied. Two nodes
     /// have the link that names them, else that of their sites, else `default_link`.
     std::map<NodePair, LinkConfig> AllLinks() const;
-    /// The lines that those links pass, and the network interfaces. Empty if the scenario has neither
-    /// shared lines, routers, interfaces, background traffic, traces nor queue disciplines.
+    /// The network interfaces, and the lines that those links pass. A link passes one if it is shared, has a
+    /// trace or a queue discipline, or if the scenario has routers or background traffic.
     std::vector<LineConfig> AllLines() const;
     /// Whether any two nodes have a link, so that none forwards.
     bool IsFullMesh() const;
@@ -136,8 +144,10 @@ struct Scenario
     bool NetworkChanges() const;
     /// What the transport "message" cannot model here, such as "bulk flows"; empty if there is nothing.
     std::string WhatNeedsPackets() const;
-    /// Switch to the transport "message" if it can model the network, and otherwise to one with packets.
-    void UseFastestTransport();
+    /// The stated transport, or the one with which AUTO_TRANSPORT begins.
+    std::string FirstTransport() const;
+    /// Whether the clients use a proxy that spreads their connections over its targets.
+    bool ProxySpreadsConnections() const;
     /// The nodes that have a proxy.
     std::vector<std::string> ProxyNodes() const;
     /// The number of Kubernetes worker nodes.
@@ -159,11 +169,12 @@ Describe(Visitor& v, Scenario& c)
     v.Field("description",
             c.description,
             {.help = "One-line description of the scenario. It is not inherited through extends"});
-    v.Field("defaults",
-            c.defaults,
-            {.help = "The etcdlab release whose defaults apply to every key that the scenario "
-                     "omits. If empty, the running release is used",
-             .choices = {"", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"}});
+    v.Field(
+        "defaults",
+        c.defaults,
+        {.help = "An earlier etcdlab release whose defaults describe your cluster, such as its "
+                 "versions and disks. Later corrections of the model still apply",
+         .choices = {"", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"}});
     v.Field("distribution",
             c.distribution,
             {.help = "The Kubernetes distribution whose defaults apply to the topology, the "
@@ -179,12 +190,14 @@ Describe(Visitor& v, Scenario& c)
             {.help = "How a write that a follower forwards to the leader is counted. With etcd, it "
                      "is replicated as in real etcd. With thesis, forwarding also counts as that "
                      "follower's acknowledgement, which is unsafe if messages are lost"});
-    v.Field("transport",
-            c.transport,
-            {.help =
-                 "Network model. tcp simulates every packet, with CUBIC. tcp-bbr uses BBR instead. "
-                 "message computes TCP's timing without packets, which is faster and suits sweeps",
-             .kind = "transport"});
+    v.Field(
+        "transport",
+        c.transport,
+        {.help =
+             "Network model. tcp simulates every packet, with CUBIC. tcp-bbr uses BBR instead. "
+             "message computes TCP's timing without packets, which is faster. auto uses message "
+             "wherever it agrees with tcp",
+         .kind = "transport"});
     v.Group("topology",
             c.topology,
             {.help = "The etcd members, the API servers, and the sites where they run"});
@@ -210,9 +223,12 @@ Describe(Visitor& v, Scenario& c)
     v.Map("interfaces",
           c.interfaces,
           {.help = "Network interfaces, by the name of a node, of a site for each of its nodes, or "
-                   "all. All connections of a node share its interface's rate. A node without one "
-                   "is limited only by its links",
+                   "all. All connections of a node share its interface's rate",
            .unwrittenIfUnset = true});
+    v.Field("default_interfaces",
+            c.defaultInterfaces,
+            {.help = "Whether each node that interfaces does not cover has one that is as fast as "
+                     "its fastest link. Otherwise, such a node is limited only by its links"});
     v.Map("background",
           c.background,
           {.help = "Flows of other programs that compete with the cluster's traffic, by any name",
@@ -220,9 +236,14 @@ Describe(Visitor& v, Scenario& c)
     v.Field("delay_factor",
             c.delayFactor,
             {.help = "Factor that multiplies the delays of all links", .min = 0.001, .max = 1000});
+    std::string leader = c.leaderIsElected && c.leader.empty() ? Scenario::ELECTED : c.leader;
     v.Field("leader",
-            c.leader,
-            {.help = "The initial leader. If empty, the members elect one", .kind = "member"});
+            leader,
+            {.help = "The initial leader. If empty, each member that can lead is simulated as the "
+                     "leader. With elected, there is one election by chance",
+             .kind = "member"});
+    c.leaderIsElected = leader == Scenario::ELECTED && !Contains(c.topology.members, leader);
+    c.leader = c.leaderIsElected ? "" : leader;
     v.Optional(
         "leader_policy",
         c.leaderPolicy,

@@ -40,22 +40,17 @@ WarnOfTimeouts(const MemberConfig& member,
     }
 }
 
-/// Warn if no leader can last. A new leader checks at its tenth tick whether a majority has
-/// answered, and steps down if not (raft/raft.go: CheckQuorum). That is 9 to 10 ticks after its
-/// election. If all members are too far apart, answers come too late. test/system/trust-test.cc,
-/// ElectionThreshold, tests this.
 void
 WarnOfNoLeader(const Scenario& scenario, const RoundTrips& trips, std::vector<Warning>& warnings)
 {
+    if (!MembersThatCanLead(scenario).empty())
+    {
+        return;
+    }
     auto least = Duration::max();
     for (const auto& name : scenario.topology.members)
     {
-        const auto& member = scenario.Member(name);
         least = std::min(least, trips.ToMajority(name));
-        if (trips.ToMajority(name) < member.electionTimeout - member.heartbeatInterval)
-        {
-            return;
-        }
     }
     warnings.push_back({"no-stable-leader",
                         "the cluster may never have a stable leader: a leader steps down unless a "
@@ -253,17 +248,6 @@ CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
     for (const auto& note : scenario.readerNotes)
     {
         warnings.push_back({"reader-note", note});
-    }
-    if (const auto& cluster = scenario.kubernetes;
-        cluster && !scenario.distribution &&
-        cluster->leaderElection.preset != kube::LeaderElectionConfig().preset)
-    {
-        const auto& preset = cluster->leaderElection.preset;
-        warnings.push_back({"only-leases",
-                            "the preset " + preset +
-                                " sets only the leader-election leases; for its etcd timeouts and "
-                                "probes too, set distribution=" +
-                                preset});
     }
     WarnOfUpgrades(scenario, warnings);
     if (scenario.HasOwnNetwork()) // the others need links, or the same endpoints for all clients

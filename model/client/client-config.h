@@ -21,7 +21,7 @@ struct ClientConfig
     Duration keepaliveTime{30'000'000'000};
     Duration keepaliveTimeout{10'000'000'000};
     std::string retry = "none"; //!< or "clientv3"
-    std::optional<bool> tls;    //!< unset: API servers do, plain clients do not
+    std::optional<bool> tls;    //!< The scenario reader turns it on if it is unset.
     Duration timeout{0};        //!< of a call, its retries included; 0: none
     bool operator==(const ClientConfig&) const = default;
 
@@ -79,7 +79,7 @@ Describe(Visitor& v, ClientConfig& c)
         {.help =
              "Whether clients connect to the members with TLS 1.3. This adds one RTT to connection "
              "setup and gives requests an initial flow-control window of 1 MiB. If null, "
-             "Kubernetes API servers use TLS, as kubeadm configures them, and plain clients do not",
+             "the clients of a scenario use TLS, as in every Kubernetes distribution",
          .source = "etcd embed/serve.go:grpcHandlerFunc, golang.org/x/net/http2/config.go"});
     v.Field("retry",
             c.retry,

@@ -170,7 +170,7 @@ KvClient::IssueFurther(std::uint64_t chain)
     }
 }
 
-/// @param chain of a script, or of a closed loop. It keeps to one connection
+/// @param chain of a script, or of a closed loop. It keeps to one connection, unless that would leave some idle
 void
 KvClient::Send(Operation operation, Stage stage, std::uint64_t chain)
 {
@@ -219,7 +219,10 @@ KvClient::Send(Operation operation, Stage stage, std::uint64_t chain)
     }
     const bool repeatable = // clientv3/retry.go
         std::holds_alternative<RangeRequest>(static_cast<const KvCall&>(*call.body).request);
-    sender.m_connections[chain % sender.m_connections.size()].interceptor->Call(
+    const bool leavesConnectionsIdle = !m_workload->GetScript() && m_workloadConfig.rate == 0 &&
+                                       m_workloadConfig.concurrency < m_connections.size();
+    const auto turn = leavesConnectionsIdle ? m_turns++ : chain;
+    sender.m_connections[turn % sender.m_connections.size()].interceptor->Call(
         std::move(call), repeatable, std::move(ended));
 }
 

@@ -218,6 +218,7 @@ class KvClient : public Application
     ClientConfig m_clientConfig;
     WorkloadConfig m_workloadConfig;
     std::vector<Connection> m_connections; //!< watches and leases use the first
+    std::uint64_t m_turns = 0;             //!< Requests that have taken the connections in turn.
     std::optional<Arrivals> m_arrivals;    //!< of an open loop
     std::unique_ptr<Workload> m_workload;
     std::unique_ptr<WatchLoad> m_watches; //!< null if it has none

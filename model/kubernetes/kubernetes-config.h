@@ -82,8 +82,9 @@ Describe(Visitor& v, ApiServerConfig& c)
 {
     v.Field("cores",
             c.cores,
-            {.help = "Number of CPU cores of each API server",
-             .source = "the control-plane machine in the thesis",
+            {.help = "Number of CPU cores of each API server. The default grows with the workers: "
+                     "4 above 10, 8 above 100, 16 above 250, and 32 above 500",
+             .source = "Kubernetes cluster/gce/config-common.sh: get-master-size",
              .min = 1,
              .max = 1024});
     v.Field(

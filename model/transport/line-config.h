@@ -25,6 +25,9 @@ struct LineConfig
     LinkConfig link; //!< Its rate, queue, queue discipline and trace count.
     /// The links that it carries, each with the node at ends.first first. An interface has none.
     std::vector<std::pair<std::string, std::string>> carries = {};
+    /// Whether it is an interface that a node has by default. That is as fast as the node's fastest link,
+    /// and sends a packet while the link does, so it adds only the wait for other packets.
+    bool isDefaultInterface = false;
 };
 
 enum class TrafficClass : std::uint8_t

@@ -5,6 +5,7 @@
 #include "model/base/knob.h"
 #include "model/base/units.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <vector>
@@ -47,17 +48,29 @@ inline constexpr const char* DROP_TAIL = "drop-tail";
 inline constexpr const char* FQ_CODEL = "fq-codel";
 inline constexpr const char* PEER_PRIORITY = "priority";
 
-/// Packets. The limit of tc-fq_codel(8), Debian's default queue discipline.
-inline constexpr std::uint64_t DEFAULT_QUEUE = 10240;
+inline constexpr DataRate DEFAULT_LINK_RATE{1'000'000'000};
+
+/// The packets that a queue holds unless its length is given. They take about 120 ms at this rate.
+inline std::uint64_t
+DefaultQueue(DataRate rate)
+{
+    /// At DEFAULT_LINK_RATE. It is the limit of tc-fq_codel(8), Debian's default queue discipline.
+    constexpr double PACKETS = 10240;
+    constexpr double MIN_PACKETS = 20; // Two initial windows of TCP (RFC 6928).
+    const double speed = static_cast<double>(rate.bitsPerSecond) /
+                         static_cast<double>(DEFAULT_LINK_RATE.bitsPerSecond);
+    return static_cast<std::uint64_t>(speed == 0 ? PACKETS
+                                                 : std::max(MIN_PACKETS, speed * PACKETS));
+}
 
 /// A full-duplex point-to-point link. Only the delay may differ between its directions.
 struct LinkConfig
 {
-    Duration delay{0};            //!< one way; scenarios may give `rtt`, twice this, instead
-    DataRate rate{1'000'000'000}; //!< transmission rate of each direction
-    std::uint64_t queue = DEFAULT_QUEUE; //!< packets a device holds before it drops
-    Share loss{};                 //!< chance of each packet to be lost
-    Duration jitter{0};           //!< extra delay, uniform in [0, jitter]; packets keep their order
+    Duration delay{0};                 //!< one way; scenarios may give `rtt`, twice this, instead
+    DataRate rate = DEFAULT_LINK_RATE; //!< transmission rate of each direction
+    std::optional<std::uint64_t> queue = {}; //!< See QueueLength.
+    Share loss{};                            //!< chance of each packet to be lost
+    Duration jitter{0}; //!< extra delay, uniform in [0, jitter]; packets keep their order
     /// Delay from the end named second to the one named first; the same as `delay` if not given. In
     /// a Scenario, the ends are in the order of NodePair, whatever order its text has.
     std::optional<Duration> returnDelay = std::nullopt;
@@ -70,6 +83,12 @@ struct LinkConfig
     std::optional<bool> shared = std::nullopt;
     LinkTrace trace = {};
     auto operator<=>(const LinkConfig&) const = default;
+
+    /// The packets that a device holds before it drops further ones.
+    std::uint64_t QueueLength() const
+    {
+        return queue.value_or(DefaultQueue(rate));
+    }
 
     /// One-way delay from the end named first, or from the second.
     Duration DelayFrom(bool first) const
@@ -87,8 +106,8 @@ struct LinkConfig
 /// A node's network interface. All its connections share it, except those to the node itself.
 struct InterfaceConfig
 {
-    DataRate rate = LinkConfig().rate;
-    std::uint64_t queue = DEFAULT_QUEUE;
+    DataRate rate = DEFAULT_LINK_RATE;
+    std::optional<std::uint64_t> queue = {};
     std::string queueDiscipline = DROP_TAIL;
     bool operator==(const InterfaceConfig&) const = default;
 };
@@ -106,9 +125,8 @@ DescribeTransmitter(Visitor& v, Config& c)
              .max = 1e13});
     v.Field("queue",
             c.queue,
-            {.help =
-                 "Length of the queue in each direction, in packets. Further packets are "
-                 "dropped. The default is a deep buffer, which takes 1.2 s to drain at 100 Mbit/s",
+            {.help = "Length of the queue in each direction, in packets. Further packets are "
+                     "dropped. If null, it drains in about 120 ms, and holds at least 20 packets",
              .min = 1,
              .max = 1e6,
              .unit = "p"});

@@ -26,19 +26,20 @@ struct WorkloadConfig
     std::uint64_t watchers = 0; //!< watches of all keys that each API server's node keeps open
     std::uint64_t leases = 0; //!< leases that each keeps alive; its keys are put under them in turn
     Duration leaseTtl{60'000'000'000};          //!< whole seconds
-    std::string arrivals = "even";              //!< or "poisson"
+    std::string arrivals = "poisson";           //!< or "even"
     std::uint64_t burst = 1;                    //!< requests that arrive together
     double keySkew = 0;                         //!< the exponent of Zipf's law
     std::string valueDistribution = "constant"; //!< around valueSize
     std::uint64_t connections = 1;              //!< to each endpoint
     Duration duration{0};     //!< Of the measured load, instead of `count`; 0: none.
-    bool staggered = false;   //!< Whether API servers with a rate send at different instants.
+    bool staggered = true;    //!< Whether API servers with a rate send at different instants.
     bool startsEmpty = false; //!< Whether reads find only keys that the run has written.
     bool tied = false;        //!< Whether the load stays with an API server that does not work.
 
     static constexpr double MOST_REQUESTS = 1e8;
-    /// The default for each API server. It resolves a tenth of a bad second.
-    static constexpr double RATE_UNDER_FAULTS = 10;
+    /// Requests per second of all API servers together, if a scenario chooses no load. It is about that of a
+    /// Kubernetes cluster with 100 nodes, and resolves a thirtieth of a bad second.
+    static constexpr double DEFAULT_TOTAL_RATE = 30;
     bool operator==(const WorkloadConfig&) const = default;
 };
 
@@ -85,15 +86,15 @@ Describe(Visitor& v, WorkloadConfig& c)
     v.Field("rate",
             c.rate,
             {.help = "Request rate per API server (open loop). With 0/s, a new request is sent "
-                     "whenever one completes (closed loop). It is 10/s in a run with faults that "
-                     "sets none of rate, concurrency, think_time and count",
+                     "whenever one completes (closed loop). If none of rate, concurrency, "
+                     "think_time and count is set, all API servers together send 30/s",
              .max = 1e6,
              .unit = "/s"});
     v.Field(
         "arrivals",
         c.arrivals,
-        {.help = "The arrival process if a rate is set: evenly spaced (even) or random (poisson)",
-         .choices = {"even", "poisson"}});
+        {.help = "The arrival process if a rate is set: random (poisson) or evenly spaced (even)",
+         .choices = {"poisson", "even"}});
     v.Field("burst",
             c.burst,
             {.help = "Number of requests that arrive together if a rate is set. The mean rate does "
@@ -103,8 +104,7 @@ Describe(Visitor& v, WorkloadConfig& c)
     v.Field("staggered",
             c.staggered,
             {.help = "Whether the API servers start their requests at different instants if a rate "
-                     "is set. It is true for the default load of a run with faults",
-             .unwrittenIfUnset = true});
+                     "is set. Otherwise, evenly spaced requests coincide"});
     v.Field(
         "tied",
         c.tied,
@@ -114,7 +114,9 @@ Describe(Visitor& v, WorkloadConfig& c)
          .unwrittenIfUnset = true});
     v.Field("connections",
             c.connections,
-            {.help = "Number of connections to each endpoint, which concurrent requests share",
+            {.help = "Number of connections to each endpoint, which the requests use in turn. "
+                     "Through a proxy that spreads connections over its targets, the default is "
+                     "that of a real API server: about 70",
              .source = "etcd tools/benchmark: --conns",
              .min = 1,
              .max = 1000});

@@ -137,7 +137,7 @@ class RecordingWorld
                                        m_wan.GetNode(ends.second)->GetId(),
                                        link->config.delay.count(),
                                        link->config.rate.bitsPerSecond,
-                                       static_cast<std::uint32_t>(link->config.queue)});
+                                       static_cast<std::uint32_t>(link->config.QueueLength())});
         }
     }
 

@@ -150,7 +150,7 @@ TEST(Overload, IsNotClaimedForAPhaseAfterAFault)
     ASSERT_TRUE(run.phases.contains("degraded"));
     const auto readings = study::ReadingsOf(run).byPath;
     EXPECT_EQ(readings.at("/latency_by_phase_ms/healthy/writes/mean").unbounded,
-              study::Unbounded::OVERLOADED);
+              Unbounded::OVERLOADED);
     EXPECT_FALSE(readings.contains("/latency_by_phase_ms/degraded/writes/mean"));
 }
 

@@ -21,7 +21,7 @@ RoughWorld(std::uint64_t seed)
     auto scenario = study::RandomScenario(seed);
     scenario.faults.clear();
     auto& link = *scenario.defaultLink;
-    link.queue = seed % 3 == 0 ? 2 + seed % 10 : link.queue;
+    link.queue = seed % 3 == 0 ? 2 + seed % 10 : link.QueueLength();
     link.rate = DataRate{2'000'000 + 100'000 * (seed % 100)};
     link.loss = Share{seed % 3 == 0 ? 0 : 0.001 * static_cast<double>(seed % 50)};
     scenario.proxy.reset();

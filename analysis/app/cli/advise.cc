@@ -8,6 +8,7 @@
 #include "analysis/report/advice/remarks.h"
 #include "analysis/report/advice/timers-report.h"
 #include "analysis/report/compare/clients-report.h"
+#include "analysis/report/run/run-text.h"
 #include "analysis/results/numbers/text.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/simulator/ns3-simulator.h"
@@ -69,35 +70,21 @@ ReadTableAndWarn(const AdviseCommandOptions& options)
     return matrix;
 }
 
-/// A firm answer by formula is the first line of the output. Another one is only for those who watch.
-/// @return the choice of the first line, if that is printed
-std::optional<study::Choice>
-PrintEarlyAnswer(const study::Advice& advice, const AdviseCommandOptions& options)
+/// It is only for those who watch.
+void
+PrintEstimate(const study::Advice& advice, const AdviseCommandOptions& options)
 {
-    const auto early = AnswerByFormula(advice);
-    if (!early)
+    if (const auto best = AnswerByFormula(advice); best && ::isatty(STDERR_FILENO) != 0)
     {
-        return std::nullopt;
+        std::cerr << "Estimate from the formulas: " << report::AdviceAnswer(*best, options.question)
+                  << "\n";
     }
-    const auto answer = report::AdviceAnswer(early->best, options.question);
-    if (early->firm && !options.json)
-    {
-        Print({.headline = {answer}});
-        return early->best;
-    }
-    if (::isatty(STDERR_FILENO) != 0)
-    {
-        std::cerr << "Estimate from the formulas: " << answer << "\n";
-    }
-    return std::nullopt;
 }
 
-/// @param early what PrintEarlyAnswer returned
 void
 PrintAdvice(const study::Advice& advice,
             const AdviseCommandOptions& options,
-            const std::optional<RttMatrix>& matrix,
-            const std::optional<study::Choice>& early)
+            const std::optional<RttMatrix>& matrix)
 {
     if (options.json)
     {
@@ -113,13 +100,15 @@ PrintAdvice(const study::Advice& advice,
     }
     const auto all =
         matrix ? CountPlacements(*matrix, options.placement) : advice.alternatives.count;
-    auto document = report::AdviceDocument(
-        advice, options.question, all, options.details || options.question.all);
-    if (auto& sentence = document.headline.sentence; early)
+    Print(report::AdviceDocument(
+        advice, options.question, all, options.details || options.question.all));
+    if (advice.choices.front().failure.empty())
     {
-        sentence = report::AfterEarlyAnswer(sentence, *early, advice.choices.front());
+        PrintNext({},
+                  {{"Assumed",
+                    report::AssumptionsLine(advice.scenario,
+                                            advice.choices.front().runs.at(0).facts.transport)}});
     }
-    Print(document);
 }
 
 /// The files of --layouts, without their texts.
@@ -174,14 +163,11 @@ AdviseOnClusters(AdviseCommandOptions& options)
     auto files = LayoutFiles(options);
     files.push_back({options.output, EditedByPeople});
     CheckOutputs(files);
-    std::optional<study::Choice> early;
-    const auto simulate = [&] {
-        SimulateAdvice(advice, options, study::Ns3Simulator());
-        PrintAdvice(advice, options, matrix, early);
-        SaveChoices(advice, options);
-    };
-    // `head -1` does not cost the file.
-    PrintThenWrite([&] { early = PrintEarlyAnswer(advice, options); }, simulate);
+    PrintEstimate(advice, options);
+    options.comparesClients = options.details || options.question.all;
+    SimulateAdvice(advice, options, study::Ns3Simulator());
+    PrintThenWrite([&] { PrintAdvice(advice, options, matrix); },
+                   [&] { SaveChoices(advice, options); });
     advice.ThrowFailures();
 }
 
@@ -200,6 +186,13 @@ AdviseOnTimers(AdviseCommandOptions& options)
     const auto print = [&] {
         options.json ? PrintJson(report::TimersAdviceJson(advice.choices, advice.question))
                      : Print(report::TimersDocument(advice.choices, advice.question));
+        if (!options.json)
+        {
+            PrintNext(
+                {},
+                {{"Assumed",
+                  report::AssumptionsLine(cluster.scenario, cluster.scenario.FirstTransport())}});
+        }
     };
     PrintThenWrite(print, [&] {
         if (!options.picture.empty())

@@ -44,17 +44,14 @@ void
 CapacityCommand(CapacityOptions options)
 {
     auto scenario = ReadScenarioFile(options.file, options.settings);
-    if (std::ranges::none_of(options.settings,
-                             [](const auto& each) { return each.starts_with("transport="); }))
-    {
-        scenario.UseFastestTransport();
-    }
     const auto target = TargetOf(options);
     const OutputFile page{options.report, output::HTML_PAGE};
     CheckOutputs({page});
     PrintWarnings({scenario});
     const auto capacity = FindCapacity(scenario, options.file, target, study::Ns3Simulator());
-    scenario.workload.rate = capacity.curve.front().offered; // the search made it an open loop
+    scenario.transport = capacity.transport;
+    scenario.workload.rate = capacity.best.value_or(capacity.curve.front()).offered /
+                             static_cast<double>(capacity.apiServers);
     const auto document = report::CapacityDocument(capacity, report::AssumptionsLine(scenario));
     PrintThenWrite(
         [&] { options.json ? PrintJson(report::CapacityJson(capacity)) : Print(document); },
@@ -73,17 +70,17 @@ void
 AddCapacityCommand(CLI::App& app)
 {
     auto options = std::make_shared<CapacityOptions>();
-    auto* command =
-        AddCommand(app,
-                   {"capacity",
-                    "Find the saturation point and the bottleneck",
-                    {{"The highest request rate that the cluster sustains", "etcdlab capacity lan"},
-                     {"The highest rate with a p99 of at most 10 ms, and a report with the curve",
-                      "etcdlab capacity lan --p99 10ms --out capacity.html"}},
-                    "Rates are totals over all API servers. The runs use the transport message, "
-                    "unless --set names another. Bulk flows and queue disciplines need tcp, which "
-                    "can take minutes.",
-                    SCENARIO_FORMAT});
+    auto* command = AddCommand(
+        app,
+        {"capacity",
+         "Find the saturation point and the bottleneck",
+         {{"The highest request rate that the cluster sustains", "etcdlab capacity lan"},
+          {"The highest rate with a p99 of at most 10 ms, and a report with the curve",
+           "etcdlab capacity lan --p99 10ms --out capacity.html"}},
+         "Rates are totals over all API servers. Unless the scenario states a leader, the "
+         "result is that with the leader that sustains least. A congested link needs "
+         "packets, which can take minutes.",
+         SCENARIO_FORMAT});
     AddScenarioArgument(*command, options->file);
     command->add_option("--p99", options->p99, "Latency target, such as 50ms")
         ->type_name("DURATION");

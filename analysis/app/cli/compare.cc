@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab compare: compares scenarios or results.
-#include "analysis/study/compare/compare.h"
+#include "analysis/app/cli/compare.h"
 
 #include "analysis/app/cli/commands.h"
 #include "analysis/report/compare/clients-report.h"
@@ -22,12 +22,8 @@ namespace etcdlab::app
 namespace
 {
 
-struct CompareCommandOptions : study::CompareOptions
+struct CompareCommandOptions : study::CompareOptions, ComparisonOutput
 {
-    bool json = false;
-    bool details = false;
-    std::string by;
-    std::vector<std::string> objectives;
     bool clients = false;
     Duration proxyRestart = study::PROXY_RESTART;
 };
@@ -49,45 +45,6 @@ AssumedFields(const std::vector<Scenario>& scenarios)
 }
 
 void
-CompareRuns(const CompareCommandOptions& options)
-{
-    study::ComparedRuns runs(options);
-    const auto by = options.by.empty() ? study::DecidingMetric()
-                                       : study::MetricNamed(options.by, runs.Scenarios().empty());
-    PrintWarnings(runs.Scenarios());
-    study::ObjectivesOf({}, options.objectives); // Refuse a wrong one before any run.
-    const auto comparison = runs.Run(study::Ns3Simulator());
-    std::vector<Scenario> scenarios;
-    std::ranges::transform(comparison.sides, std::back_inserter(scenarios), [](const auto& side) {
-        return side.scenario.value_or(Scenario());
-    });
-    const auto check = report::CheckObjectives(study::ObjectivesOf(scenarios, options.objectives),
-                                               comparison.sides);
-    const auto checked = [&check](auto output) {
-        check.AddTo(output);
-        return output;
-    };
-    const auto print = [&] {
-        if (!comparison.sides.empty())
-        {
-            options.json
-                ? PrintJson(checked(report::ComparisonJson(comparison, by)))
-                : Print(checked(report::ComparisonDocument(comparison, by, options.details)));
-        }
-    };
-    PrintThenWrite(print, [&] { runs.Finish(); });
-    if (!options.json && !runs.Scenarios().empty())
-    {
-        PrintNext({}, AssumedFields(runs.Scenarios()));
-    }
-    std::ranges::for_each(runs.InputWarnings(), PrintWarning);
-    if (!check.isMet)
-    {
-        throw ObjectivesMissed();
-    }
-}
-
-void
 CompareClients(const CompareCommandOptions& options)
 {
     const auto scenarios = study::ReadClientScenarios(options);
@@ -101,7 +58,13 @@ CompareClients(const CompareCommandOptions& options)
         json[scenario.name] = report::ClientWaysJson(figures);
         document.Add(report::ClientWaysParts(scenario.name, figures));
     }
-    options.json ? PrintJson(json) : Print(document);
+    if (options.json)
+    {
+        PrintJson(json);
+        return;
+    }
+    Print(document);
+    PrintNext({}, AssumedFields(scenarios));
 }
 
 void
@@ -127,11 +90,51 @@ CompareAsAsked(const CompareCommandOptions& options)
     }
     else
     {
-        CompareRuns(options);
+        CompareRuns(options, options);
     }
 }
 
 } // namespace
+
+void
+CompareRuns(const study::CompareOptions& inputs, const ComparisonOutput& options)
+{
+    study::ComparedRuns runs(inputs);
+    const auto by = options.by.empty() ? study::DecidingMetric()
+                                       : study::MetricNamed(options.by, runs.Scenarios().empty());
+    PrintWarnings(runs.Scenarios());
+    study::ObjectivesOf({}, options.objectives); // Refuse a wrong one before any run.
+    const auto comparison = runs.Run(study::Ns3Simulator());
+    std::vector<Scenario> scenarios;
+    std::ranges::transform(comparison.sides, std::back_inserter(scenarios), [](const auto& side) {
+        return side.scenario.value_or(Scenario());
+    });
+    const auto check = report::CheckObjectives(study::ObjectivesOf(scenarios, options.objectives),
+                                               comparison.sides,
+                                               {study::Ns3Simulator().run, inputs.jobs});
+    const auto checked = [&check](auto output) {
+        check.AddTo(output);
+        return output;
+    };
+    const auto print = [&] {
+        if (!comparison.sides.empty())
+        {
+            options.json
+                ? PrintJson(checked(report::ComparisonJson(comparison, by)))
+                : Print(checked(report::ComparisonDocument(comparison, by, options.details)));
+        }
+    };
+    PrintThenWrite(print, [&] { runs.Finish(); });
+    if (!options.json && !runs.Scenarios().empty())
+    {
+        PrintNext({}, AssumedFields(runs.Scenarios()));
+    }
+    std::ranges::for_each(runs.InputWarnings(), PrintWarning);
+    if (!check.isMet)
+    {
+        throw ObjectivesMissed();
+    }
+}
 
 void
 AddCompareCommand(CLI::App& app)
@@ -169,7 +172,8 @@ AddCompareCommand(CLI::App& app)
     auto* replications = command
                              ->add_option("-n,--replications",
                                           options->replications,
-                                          "Runs of each scenario, with consecutive seeds [1]")
+                                          "Repetitions of each scenario, with consecutive seeds "
+                                          "[5, or those that the results have]")
                              ->check(CLI::Range(1, 10'000));
     AddByOption(*command, options->by);
     AddObjectiveOption(*command, options->objectives);

@@ -52,6 +52,10 @@ CompareWithSimulation(Scenario scenario, const RunResult& real, const real::Mach
     const auto emulated = real::ComparedSummary(real);
     std::vector<Summary> simulated;
     scenario = real::OnThisMachine(std::move(scenario), costs);
+    if (scenario.leader.empty()) // It is compared with the member that the real cluster elected.
+    {
+        scenario.leader = real.facts.firstLeader.value_or(real.facts.leader);
+    }
     for (scenario.seed = 1; scenario.seed <= SEEDS; ++scenario.seed)
     {
         simulated.push_back(real::ComparedSummary(RunScenario(scenario)));

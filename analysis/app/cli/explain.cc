@@ -3,11 +3,14 @@
 #include "analysis/closed-form/explain.h"
 
 #include "analysis/app/cli/commands.h"
+#include "analysis/report/leader-words.h"
 #include "helper/scenario/document.h"
+#include "helper/scenario/round-trips.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <iostream>
 #include <memory>
 
 namespace etcdlab::app
@@ -26,6 +29,24 @@ struct ExplainOptions
     bool json = false;
 };
 
+using report::LeaderLatencies;
+
+/// Of the workload's first operation.
+LeaderLatencies
+LatencyByLeader(const Scenario& scenario)
+{
+    const auto operation = OperationsMade(scenario).front();
+    const auto possible = MembersThatCanLead(scenario);
+    LeaderLatencies latencies;
+    for (const auto& member : possible.empty() ? scenario.topology.members : possible)
+    {
+        const auto form = MakeScenarioForm(scenario, {.leader = member, .operation = operation});
+        latencies.emplace_back(form.MeanMilliseconds(operation), member);
+    }
+    std::ranges::sort(latencies);
+    return latencies;
+}
+
 void
 ExplainScenario(const ExplainOptions& options)
 {
@@ -39,13 +60,8 @@ ExplainScenario(const ExplainOptions& options)
             options.file,
             "only a run shows which leader leader_policy chooses: name it with --leader MEMBER");
     }
-    if (form.leader.empty())
-    {
-        throw InputError(
-            options.file,
-            "latency depends on which member is the leader, and the scenario names none: choose "
-            "one with --leader MEMBER or --set leader=MEMBER");
-    }
+    const auto byLeader = form.leader.empty() ? LatencyByLeader(scenario) : LeaderLatencies();
+    form.leader = byLeader.empty() ? form.leader : byLeader.back().second;
     if (std::find(members.begin(), members.end(), form.leader) == members.end())
     {
         throw InputError("--leader", Unknown("member", form.leader, members));
@@ -53,8 +69,21 @@ ExplainScenario(const ExplainOptions& options)
     PrintWarningOfQuorum(scenario);
     if (options.json)
     {
-        PrintJson(ExplainJson(scenario, form));
+        auto json = ExplainJson(scenario, form);
+        for (const auto& [ms, leader] : byLeader)
+        {
+            json["mean_ms_by_leader"][leader] = ms;
+        }
+        PrintJson(json);
         return;
+    }
+    if (byLeader.size() > 1)
+    {
+        Print(
+            {.headline = {report::LeadersSentence(
+                              "mean " + OperationsMade(scenario).front() + " latency is", byLeader),
+                          "The sums are those with " + form.leader + " as the leader."}});
+        std::cout << "\n";
     }
     PrintSums(Explain(scenario, form, options.all));
 }

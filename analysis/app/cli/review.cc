@@ -28,22 +28,24 @@ struct ReviewCommandOptions : study::ReviewOptions
     bool details = false;
 };
 
-nlohmann::ordered_json
-SimulateReview(const study::Review& review, std::size_t jobs)
+/// Those that have no result yet.
+void
+SimulateTrials(const study::Review& review,
+               std::size_t jobs,
+               std::vector<std::vector<nlohmann::json>>& results)
 {
     std::vector<std::pair<std::size_t, const study::ReviewTrial*>> tasks;
     for (std::size_t layout = 0; layout < review.layouts.size(); ++layout)
     {
-        for (const auto& trial : review.layouts[layout].trials)
+        const auto& trials = review.layouts[layout].trials;
+        for (auto i = results[layout].size(); i < trials.size(); ++i)
         {
-            tasks.emplace_back(layout, &trial);
+            tasks.emplace_back(layout, &trials[i]);
         }
     }
     const auto simulate = [&review](const Scenario& scenario) {
         return RunScenario(scenario, {.judges = review.judges, .runsControl = false});
     };
-    std::vector<std::vector<nlohmann::json>> results(review.layouts.size());
-    PrepareRuns();
     study::RunBatch(
         tasks.size(),
         {.jobs = jobs, .title = "simulating"},
@@ -58,6 +60,17 @@ SimulateReview(const study::Review& review, std::size_t jobs)
             results[layout].emplace_back(outcome.value);
             return true;
         });
+}
+
+nlohmann::ordered_json
+SimulateReview(study::Review review, std::size_t jobs)
+{
+    std::vector<std::vector<nlohmann::json>> results(review.layouts.size());
+    PrepareRuns();
+    do
+    {
+        SimulateTrials(review, jobs, results);
+    } while (report::TakeResults(review, results));
     return report::ReviewJson(review, results);
 }
 
@@ -114,7 +127,8 @@ AddReviewCommand(CLI::App& app)
            "etcdlab review cluster.yaml --failure-rate node-loss=2,12h"}},
          "The single failures are " + SpokenList(study::FailureNames(study::FailureKind::SINGLES)) +
              ". Each is simulated at every target and with every leader, and the worst case is "
-             "reported. --details adds the double failures, and the command that repeats each "
+             "reported, or the 90th percentile of repeated failovers. --details adds the double "
+             "failures, and the command that repeats each "
              "cell.",
          SCENARIO_FORMAT});
     command
@@ -139,7 +153,7 @@ AddReviewCommand(CLI::App& app)
         ->add_option("--rate",
                      options->shorthand.rate,
                      "Requests per second of all API servers together [the scenario's rate, or "
-                     "10/s from each]")
+                     "30/s]")
         ->type_name("RATE");
     AddSetOption(*command, options->settings);
     command

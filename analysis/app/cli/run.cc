@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab run: simulates a scenario and saves the results.
 #include "analysis/app/cli/commands.h"
+#include "analysis/app/cli/compare.h"
 #include "analysis/app/cli/print-first.h"
 #include "analysis/report/review/objective-check.h"
 #include "analysis/report/run/run-text.h"
@@ -10,6 +11,8 @@
 #include "analysis/results/summary.h"
 #include "analysis/run/out-of-memory.h"
 #include "analysis/run/run-scenario.h"
+#include "analysis/study/leaders/every-leader.h"
+#include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <nlohmann/json.hpp>
@@ -31,6 +34,7 @@ struct RunOptions
     study::Shorthand shorthand;
     std::string directory;
     std::string capture;
+    std::uint64_t replications = 1;
     bool json = false;
     bool details = false;
 };
@@ -105,17 +109,34 @@ PrintFurtherSteps(const RunOptions& options,
 {
     const auto saved = ShellWord(directory + "/scenario.json");
     const bool overloaded = result.facts.bottleneck && scenario.HasSteadyState();
-    PrintNext({overloaded ? "etcdlab capacity " +
-                                (options.settings.empty() ? ShellWord(options.file) : saved)
-                          : "etcdlab ladder " + saved + " --request slowest",
-               "etcdlab report " + ShellWord(directory)},
-              {{"Assumed", report::AssumptionsLine(scenario)}, {"Results", directory}});
+    PrintNext(
+        {overloaded
+             ? "etcdlab capacity " + (options.settings.empty() ? ShellWord(options.file) : saved)
+             : "etcdlab ladder " + saved + study::SingleRunOptions(scenario, result.facts) +
+                   " --request slowest",
+         "etcdlab report " + ShellWord(directory)},
+        {{"Assumed", report::AssumptionsLine(scenario, result.facts.transport)},
+         {"Results", directory}});
+}
+
+/// It is a comparison with one variant.
+void
+RunRepetitions(const RunOptions& options, const std::filesystem::path& directory)
+{
+    CompareRuns(
+        {.inputs = {options.file},
+         .settings = options.settings,
+         .directory = directory.string(),
+         .replications = options.replications,
+         .shorthand = options.shorthand,
+         .isResultDirectory = true},
+        {.json = options.json, .details = options.details, .objectives = options.objectives});
 }
 
 void
 Run(const RunOptions& options, const Scenario& scenario)
 {
-    if (!options.capture.empty() && !scenario.transport.starts_with("tcp"))
+    if (!options.capture.empty() && scenario.transport == "message")
     {
         throw InputError("--pcap",
                          "the transport \"" + scenario.transport +
@@ -125,13 +146,25 @@ Run(const RunOptions& options, const Scenario& scenario)
     PrintWarnings({scenario});
     const auto directory = options.directory.empty() ? ResultDirectory(scenario)
                                                      : std::filesystem::path(options.directory);
-    CheckSavingRun(directory, scenario);
-    const auto result =
-        RunOrKeepEvidence(scenario, directory, {.capture = options.capture, .samples = true});
+    if (options.replications > 1)
+    {
+        RunRepetitions(options, directory);
+        return;
+    }
+    study::CheckSavingEveryLeader(directory, scenario);
+    const auto runs = study::RunEveryLeader(scenario, [&](const Scenario& each) {
+        const bool hasSeveral = study::PossibleLeaders(scenario).size() > 1;
+        const auto capture = hasSeveral && !options.capture.empty()
+                                 ? study::LeaderDirectory(options.capture, each.leader)
+                                 : std::filesystem::path(options.capture);
+        return RunOrKeepEvidence(each, directory, {.capture = capture, .samples = true});
+    });
+    const auto& result = runs.front();
     const auto summary = MakeSummary(result);
-    const auto check = report::CheckObjectives(objectives, {{scenario, {summary}}});
+    const auto check = report::CheckObjectives(
+        objectives, {{scenario, {summary}}}, {study::Ns3Simulator().run, study::DefaultJobs()});
     PrintThenWrite([&] { PrintRunAnswer(result, summary, check, options); },
-                   [&] { SaveRun(directory, scenario, result); });
+                   [&] { study::SaveEveryLeader(directory, scenario, runs); });
     if (!options.json)
     {
         PrintFurtherSteps(options, scenario, result, directory.string());
@@ -164,7 +197,8 @@ AddRunCommand(CLI::App& app)
           {"A disk with an fsync p99 of 20 ms",
            "etcdlab run lan --rate 100/s --set member.disk.sync_times='p50 2ms, p99 20ms'"}},
          "The run lasts until its statistics are stable and its faults have settled. A length "
-         "only chooses the requests that are measured.\n\n"
+         "only chooses the requests that are measured. Unless the scenario states a leader, each "
+         "member that can lead is simulated as the leader.\n\n"
          "The results directory gets summary.json, requests.csv (a row for each request), "
          "members.csv (each member over time) and scenario.json, which repeats the run exactly.",
          SCENARIO_FORMAT});
@@ -176,11 +210,18 @@ AddRunCommand(CLI::App& app)
                     options->directory,
                     "Directory for the results [results/NAME]",
                     "DIR");
-    AddOutputOption(*command,
-                    "--pcap",
-                    options->capture,
-                    "Capture the packets of each link in this directory, for Wireshark",
-                    "DIR");
+    auto* pcap =
+        AddOutputOption(*command,
+                        "--pcap",
+                        options->capture,
+                        "Capture the packets of each link in this directory, for Wireshark",
+                        "DIR");
+    command
+        ->add_option("-n,--replications",
+                     options->replications,
+                     "Repetitions with consecutive seeds, which are summed up as in compare [1]")
+        ->check(CLI::Range(1, 10'000))
+        ->excludes(pcap);
     AddForceOption(*command);
     AddObjectiveOption(*command, options->objectives);
     AddDetailsOption(*command, options->details);

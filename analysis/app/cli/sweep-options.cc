@@ -57,11 +57,15 @@ Left(const study::SweepSchedule& schedule)
     return schedule.Known() - schedule.Ended();
 }
 
-/// Time a run once more: without packets, or with them.
+/// Time a run with packets once more without them.
 void
 TimeOtherTransport(study::Sweep sweep, study::RunKey run, report::SweepEstimate& estimate)
 {
-    const std::string other = sweep.ScenarioOf(run).transport == "message" ? "tcp" : "message";
+    if (sweep.ScenarioOf(run).FirstTransport() == "message")
+    {
+        return;
+    }
+    const std::string other = "message";
     sweep.plan.points[run.point].settings.push_back("transport=" + other);
     sweep.lastRead.reset();
     constexpr std::uint64_t LONGEST = 20; // seconds; nobody has asked for this run
@@ -160,9 +164,7 @@ AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
                      options.setAside,
                      "Continue although the scenario changed or points were removed. The old runs "
                      "stay in the file");
-    command.add_flag("--dry-run",
-                     options.dryRun,
-                     "Time one run with each transport, and estimate the whole sweep");
+    command.add_flag("--dry-run", options.dryRun, "Time one run, and estimate the whole sweep");
 }
 
 FinishedSweep

@@ -7,6 +7,7 @@
 #include "analysis/app/cli/sweep-options.h"
 #include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
+#include "analysis/report/run/run-text.h"
 #include "analysis/report/sweep/sweep-headline.h"
 #include "analysis/report/sweep/sweep-table.h"
 #include "analysis/run/run-scenario.h"
@@ -30,7 +31,7 @@ constexpr std::string_view SWEEP_PLAN_FORMAT =
     R"(A plan is a YAML or JSON file. It can also sample at random, derive settings and choose metrics:
 
   scenario: lan
-  settings: {transport: message}
+  settings: {member.disk: nvme}
   axes:
     - grid:
         topology.members: [3, 5]
@@ -112,12 +113,14 @@ RunSweepCommand(const SweepOrVaryOptions& options)
     document.warnings = showsColumns ? report::SweepWarnings(reported) : document.warnings;
     document.parts.insert(document.parts.begin(), output::TextPart(plan.description));
     const auto simulated = finished.counts.ended - finished.counts.earlier;
-    document.foot =
-        fmt::format("{} runs, {} of them already in the file.{}\nResults: {} (table `runs`)",
-                    finished.rows.size(),
-                    finished.rows.size() - simulated,
-                    showsColumns ? report::IntervalsLegend(reported) : "",
-                    finished.file);
+    document.foot = fmt::format(
+        "{} runs, {} of them already in the file.{}\nAssumed: {}{}\nResults: {} (table `runs`)",
+        finished.rows.size(),
+        finished.rows.size() - simulated,
+        showsColumns ? report::IntervalsLegend(reported) : "",
+        plan.points.size() > 1 ? "at the first point, " : "",
+        report::AssumptionsLine(finished.sweep.ScenarioOf({0, 0})),
+        finished.file);
     Print(document);
     if (!options.allowFailed)
     {

@@ -85,7 +85,7 @@ ClusterLinesJson(const Scenario& scenario)
         }
         lines.push_back({{"ends", nlohmann::ordered_json::array({ends.first, ends.second})},
                          {"rate_bps", link.rate.bitsPerSecond},
-                         {"queue", link.queue},
+                         {"queue", link.QueueLength()},
                          {"discipline", link.queueDiscipline},
                          {"transfers", transfers}});
     }

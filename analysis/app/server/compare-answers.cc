@@ -22,6 +22,7 @@
 #include "analysis/report/warning-words.h"
 #include "analysis/results/length/steady-state.h"
 #include "analysis/results/phases.h"
+#include "analysis/study/leaders/every-leader.h"
 #include "analysis/study/sweep/usual-metrics.h"
 #include "model/base/json-text.h"
 
@@ -41,8 +42,10 @@ SimulatedSide(const nlohmann::json& side, PageWatch& watch)
     auto scenario = WrittenScenarioOf(side);
     const auto file = ShellWord(scenario.name + ".json");
     scenario.name = FieldOf(side, "title", scenario.name);
-    return report::ReportedRunOf(
-        scenario, RunScenario(scenario, {.samples = true, .look = watch.Look()}), file);
+    auto runs = study::RunEveryLeader(scenario, [&watch](const Scenario& each) {
+        return RunScenario(each, {.samples = true, .look = watch.Look()});
+    });
+    return report::ReportedRunOf(scenario, std::move(runs.front()), file);
 }
 
 /// The latency through each member, and how much of it the thesis' model leaves out.
@@ -120,8 +123,7 @@ TroubleWith(const study::Runs& runs, const study::MetricInfo& metric)
         }
     }
     const auto readings = study::ReadingsIn(runs, metric);
-    if (std::ranges::count(readings, study::Unbounded::NO, &study::Reading::unbounded) <
-        std::ssize(readings))
+    if (std::ranges::count(readings, Unbounded::NO, &Reading::unbounded) < std::ssize(readings))
     {
         return metric.clause + " " + report::MetricValue(metric, runs) +
                ", so the value depends on the length of the run";
@@ -188,7 +190,8 @@ SideAnswer(const nlohmann::json& question, PageWatch& watch)
         {"timeline", report::TimelineJson(summary)},
         {"paths", PathsJson(run, subject)},
         {"warnings", WarningsJson(summary)}};
-    if (const auto mean = subject.WholeMean(summary); mean && summary.ok > 0)
+    if (const auto mean = subject.WholeMean(study::AveragedOverLeaders(summary));
+        mean && summary.ok > 0)
     {
         side["mean_ms"] = *mean;
     }
@@ -244,7 +247,10 @@ OrderedJson
 PointAnswer(const nlohmann::json& question, PageWatch& watch)
 {
     const auto scenario = WrittenScenarioOf(question);
-    const auto result = RunScenario(scenario, {.look = watch.Look()});
+    const auto simulate = [&watch](const Scenario& each) {
+        return RunScenario(each, {.look = watch.Look()});
+    };
+    const auto result = study::RunEveryLeader(scenario, simulate).front();
     const auto summary = MakeSummary(result);
     CheckSucceeded(summary);
     std::vector<study::MetricInfo> columns;

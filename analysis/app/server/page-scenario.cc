@@ -53,6 +53,7 @@ FirstScenario(std::vector<std::string> settings)
                      "transport=message",
                      "member.version=3.6",
                      closedLoop ? "workload.rate=0/s" : "workload.rate=1/s",
+                     "workload.arrivals=even",
                      "workload.count=21",
                      "workload.warmup=0"});
     return ReadScenarioFile("baseline", settings);

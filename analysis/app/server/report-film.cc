@@ -5,6 +5,7 @@
 #include "analysis/app/server/history-json.h"
 #include "analysis/report/run/load-begin.h"
 #include "analysis/report/run/run-clock.h"
+#include "analysis/study/leaders/every-leader.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "model/base/json-text.h"
 #include "model/simulator/clock.h"
@@ -359,11 +360,12 @@ AnimationOfSubject(const Scenario& scenario,
 } // namespace
 
 std::optional<output::Section>
-AnimationDetail(const Scenario& scenario,
+AnimationDetail(const Scenario& written,
                 const Summary& saved,
                 const std::vector<RequestRecord>& requests,
                 const std::optional<RequestRecord>& chosen)
 {
+    const auto scenario = study::AsSingleRun(written, saved.facts);
     try
     {
         if (requests.empty())

@@ -9,6 +9,8 @@
 #include "analysis/report/review/review-json.h"
 #include "analysis/report/review/review-report.h"
 
+#include <span>
+
 namespace etcdlab::app
 {
 
@@ -43,18 +45,17 @@ AskedReview(const nlohmann::json& question)
                               FieldOf(question, "pairs", "none")});
 }
 
-} // namespace
-
+/// Add the known results of further trials. @return the trials whose results are not known
 nlohmann::ordered_json
-ReviewAnswer(const nlohmann::json& question, PageWatch&)
+PendingTrials(const study::Review& review,
+              const nlohmann::json& known,
+              std::vector<std::vector<nlohmann::json>>& results)
 {
-    const auto review = AskedReview(question);
-    auto known = FieldOf(question, "results", nlohmann::json::object());
-    nlohmann::ordered_json answer = {{"pending", nlohmann::ordered_json::array()}};
-    std::vector<std::vector<nlohmann::json>> results(review.layouts.size());
+    auto pending = nlohmann::ordered_json::array();
     for (std::size_t side = 0; side < results.size(); ++side)
     {
-        for (const auto& trial : review.layouts[side].trials)
+        for (const auto& trial :
+             std::span(review.layouts[side].trials).subspan(results[side].size()))
         {
             const auto key =
                 fmt::format("{} {} {}{}", side, Format(trial.window), review.judges, trial.options);
@@ -63,14 +64,30 @@ ReviewAnswer(const nlohmann::json& question, PageWatch&)
                 results[side].push_back(known[key]);
                 continue;
             }
-            answer["pending"].push_back({{"key", key},
-                                         {"side", side},
-                                         {"trial",
-                                          {{"settings", trial.settings},
-                                           {"window", Format(trial.window)},
-                                           {"judges", review.judges}}}});
+            pending.push_back({{"key", key},
+                               {"side", side},
+                               {"trial",
+                                {{"settings", trial.settings},
+                                 {"window", Format(trial.window)},
+                                 {"judges", review.judges}}}});
         }
     }
+    return pending;
+}
+
+} // namespace
+
+nlohmann::ordered_json
+ReviewAnswer(const nlohmann::json& question, PageWatch&)
+{
+    auto review = AskedReview(question);
+    const auto known = FieldOf(question, "results", nlohmann::json::object());
+    nlohmann::ordered_json answer;
+    std::vector<std::vector<nlohmann::json>> results(review.layouts.size());
+    do
+    {
+        answer["pending"] = PendingTrials(review, known, results);
+    } while (answer["pending"].empty() && report::TakeResults(review, results));
     if (answer["pending"].empty())
     {
         answer["review"] = report::ReviewJson(review, results);

@@ -149,7 +149,7 @@ AskedAdvice(const nlohmann::json& question)
 study::Choice
 SimulatedChoice(study::Choice choice,
                 study::AdviceStep::Part part,
-                const Scenario& scenario,
+                const study::Alternative& cluster,
                 const study::AdviceQuestion& question,
                 const RunWatch& watch)
 {
@@ -167,10 +167,9 @@ SimulatedChoice(study::Choice choice,
     };
     const study::Simulator simulator{
         .run = [&](const Scenario& each) { return RunScenario(each, {.look = look}); }};
-    for (const auto& trial : study::BeginTrials(choice, part, scenario, question))
+    for (const auto& trial : study::BeginTrials(choice, part, cluster, question))
     {
-        const auto run = study::RunInline(
-            [&] { return study::MetricsOfTrial(scenario, trial, question.operation, simulator); });
+        const auto run = study::RunInline([&] { return study::SimulateTrial(trial, simulator); });
         if (stopped)
         {
             std::rethrow_exception(stopped);
@@ -343,8 +342,7 @@ AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
         {
             for (const auto& [i, part] : steps)
             {
-                choices[i] =
-                    SimulatedChoice(choices[i], part, clusters[i].scenario, input.question, runs);
+                choices[i] = SimulatedChoice(choices[i], part, clusters[i], input.question, runs);
             }
         }
     }

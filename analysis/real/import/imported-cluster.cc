@@ -7,7 +7,6 @@
 #include "analysis/real/import/imported-kubernetes.h"
 #include "analysis/real/import/imported-links.h"
 #include "analysis/real/import/peer-links.h"
-#include "helper/scenario/migrate/older-defaults.h"
 #include "helper/scenario/modelled-versions.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
@@ -58,7 +57,7 @@ PerfFigure(const PerfCheck& perf)
               fmt::format("workload.count={}", 20 * perf.clients),
               "workload.key_size=256B",
               "workload.value_size=1KiB",
-              "transport=message"}},
+              "workload.arrivals=even"}},
             {"metric", "throughput_per_s"},
             {"measured", perf.throughput},
             {"unit", "/s"},
@@ -186,7 +185,6 @@ class Importer
                 "etcdlab's default workload, because no input shows a request rate");
         }
         RestoreSnapshotCount();
-        m_scenario["defaults"] = CURRENT_DEFAULTS;
         m_result.measured = MeasuredValues(m_evidence, m_rate, m_name);
         return std::move(m_result);
     }

@@ -80,7 +80,6 @@ AddKubernetes(const ClusterEvidence& evidence, ImportedCluster& imported)
     {
         scenario["kubernetes"]["version"] =
             KubernetesVersionFor(settings.kubernetes, imported.assumed);
-        scenario["transport"] = "message";
         imported.assumed.push_back(
             fmt::format("{} workers without pods, and the same leader-election timers for the "
                         "scheduler and the controller manager if a flag sets them",

@@ -4,7 +4,6 @@
 #include "analysis/report/advice/remarks.h"
 #include "analysis/report/advice/shell-commands.h"
 #include "analysis/report/advice/verdicts.h"
-#include "analysis/study/advise/kubernetes-outage.h"
 #include "analysis/yaml/short-scenario.h"
 #include "model/base/json-text.h"
 
@@ -25,7 +24,7 @@ LeaderFiguresJson(const std::vector<study::LeaderFigures>& leaders)
     auto json = nlohmann::ordered_json::object();
     for (const auto& leader : leaders)
     {
-        json[leader.leader] = {{"mean_ms", leader.Mean()},
+        json[leader.leader] = {{"mean_ms", leader.mean},
                                {"share_of_elections", leader.weight / voters},
                                {"from", leader.from}};
     }
@@ -42,14 +41,17 @@ LossFiguresJson(const study::Choice& choice, const study::LossFigures& loss)
         json["way_out"] = RecoveryAdvice(choice, loss);
         return json;
     }
-    if (!loss.pauses.empty())
+    if (!loss.runs.empty())
     {
         json["pause_s"] = loss.Pause();
         json["longest_pause_s"] = loss.LongestPause();
-        json["mean_ms"] = loss.Mean();
+    }
+    if (const auto mean = loss.Mean(choice.metric.name))
+    {
+        json["mean_ms"] = *mean;
     }
     json["leaders"] = LeaderFiguresJson(loss.leaders);
-    if (const auto outage = study::KubernetesOutage(choice, loss))
+    if (const auto outage = loss.KubernetesOutage())
     {
         json["kubernetes_outage_s"] = *outage;
     }

@@ -8,7 +8,6 @@
 #include "analysis/report/compare/clients-report.h"
 #include "analysis/report/warning-words.h"
 #include "analysis/results/numbers/mean-interval.h"
-#include "analysis/study/advise/kubernetes-outage.h"
 
 #include <algorithm>
 #include <cmath>
@@ -36,7 +35,11 @@ ChoicesTable(const std::vector<study::Choice>& choices, const study::AdviceQuest
         {
             continue;
         }
-        const auto interval = IntervalOfMean(choice.Means(), study::ADVICE_CONFIDENCE);
+        std::vector<double> means;
+        std::ranges::transform(study::ReadingsIn(choice.runs, choice.metric),
+                               std::back_inserter(means),
+                               &Reading::value);
+        const auto interval = IntervalOfMean(means, study::CONFIDENCE_LEVEL);
         const auto& fastest = choice.FastestLeader();
         const auto& slowest = choice.SlowestLeader();
         rows.push_back(
@@ -46,8 +49,8 @@ ChoicesTable(const std::vector<study::Choice>& choices, const study::AdviceQuest
                  (interval.count > 1 && interval.halfWidth >= 0.005
                       ? " +- " + FixedNumber(interval.halfWidth, 2)
                       : ""),
-             FixedNumber(fastest.Mean(), 2) + " " + fastest.leader,
-             FixedNumber(slowest.Mean(), 2) + " " + slowest.leader});
+             FixedNumber(fastest.mean, 2) + " " + fastest.leader,
+             FixedNumber(slowest.mean, 2) + " " + slowest.leader});
         if (question.priced)
         {
             rows.back().push_back(FixedNumber(choice.dollarsPerMillion.value_or(NAN), 2));
@@ -74,14 +77,14 @@ LossesTable(const std::vector<study::Choice>& choices, const study::AdviceQuesti
                                     : std::vector<study::LossFigures>())
         {
             const bool stop = !loss.takes.empty();
-            const auto kubernetes = study::KubernetesOutage(choice, loss);
+            const auto kubernetes = loss.KubernetesOutage();
             rows.push_back({name,
                             loss.site,
                             stop ? "stop: it has " + loss.takes : "continue",
                             stop ? "-" : FixedNumber(loss.Pause(), 1),
                             stop ? "-" : FixedNumber(loss.LongestPause(), 1),
                             kubernetes ? FixedNumber(*kubernetes, 0) : "-",
-                            stop ? "-" : LatencyAfter(loss)});
+                            stop ? "-" : LatencyAfter(loss, question.operation)});
             name = "";
         }
     }
@@ -111,7 +114,7 @@ MethodText(const std::vector<study::Choice>& choices,
     }
     text += fmt::format(
         "Simulated: {} of {} choices (those that survive the most losses and are fastest by "
-        "the closed-form formula), with up to {} per leader and {} per loss.\n",
+        "the closed-form formula), with {} per leader and {} per loss.\n",
         simulated,
         all,
         SpokenCount(question.replications, "run"),
@@ -206,7 +209,7 @@ PlacementsReport(const std::vector<study::Choice>& choices,
                 choice.name, choice.simulated ? "" : "estimated by formula", {}, choice.Mean()});
             std::ranges::transform(
                 choice.leaders, std::back_inserter(group.bars), [](const auto& each) {
-                    return Bar{each.leader, each.Mean()};
+                    return Bar{each.leader, each.mean};
                 });
         }
     }
@@ -234,21 +237,6 @@ PlacementsReport(const std::vector<study::Choice>& choices,
                     ". Simulated, not measured. ~ marks an estimate from the formula. " +
                     IdealPartsSentence(best.freeOfCharge),
             .about = "placements at " + SpokenCount(matrix.sites.size(), "site")};
-}
-
-std::string
-AfterEarlyAnswer(const std::string& answer, const study::Choice& early, const study::Choice& best)
-{
-    if (!best.failure.empty())
-    {
-        return "The simulation could not confirm this.";
-    }
-    constexpr double SHOWN_MS = 0.05; // the answer has one decimal
-    const bool holds =
-        best.alternative == early.alternative &&
-        std::abs(best.Mean() - early.Mean()) <= std::max(SHOWN_MS, best.Mean() / 100);
-    return holds ? fmt::format("The simulation confirms this: {} ms.", FixedNumber(best.Mean(), 2))
-                 : "The simulation corrects this. " + answer;
 }
 
 } // namespace etcdlab::report

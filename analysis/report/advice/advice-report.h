@@ -14,9 +14,6 @@ namespace etcdlab::report
  * What to build and why, most important first: an answer to quote, the ranking, what the best choice
  * survives, and what else to know.
  *
- * Choices share their seeds. Two are told apart if the 95 % interval (Student's t) of their
- * differences, seed by seed, does not contain 0. One seed says nothing about differences.
- *
  * @param choices ranked
  * @param all the number of choices before the shortlist
  * @param details whether to add the losses of the other choices, and the method
@@ -36,11 +33,5 @@ Document AdviceDocument(const study::Advice& advice,
 Document PlacementsReport(const std::vector<study::Choice>& choices,
                           const study::AdviceQuestion& question,
                           const RttMatrix& matrix);
-
-/// The first sentence for those who have read the answer by formula: it says whether that holds.
-/// @param answer the sentence by the simulation, which found `best`
-std::string AfterEarlyAnswer(const std::string& answer,
-                             const study::Choice& early,
-                             const study::Choice& best);
 
 } // namespace etcdlab::report

@@ -4,12 +4,12 @@
 #include "analysis/output/text.h"
 #include "analysis/report/advice/verdicts.h"
 #include "analysis/report/warning-words.h"
-#include "analysis/results/numbers/mean-interval.h"
 #include "model/base/precondition.h"
 #include "model/raft/quorum-rule.h"
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 namespace etcdlab::report
 {
@@ -23,7 +23,7 @@ constexpr double FAR_APART = 2;
 bool
 IsFaster(const study::LeaderFigures& a, const study::LeaderFigures& b)
 {
-    return a.Mean() < b.Mean();
+    return a.mean < b.mean;
 }
 
 /// "3.0 ms with the leader at dc1 or dc2 (2 of 3"
@@ -31,8 +31,8 @@ std::string
 LatencyWhileLeading(const std::vector<study::LeaderFigures>& leaders, double elections)
 {
     const auto [fastest, slowest] = std::minmax_element(leaders.begin(), leaders.end(), IsFaster);
-    const auto least = FixedNumber(fastest->Mean(), 1);
-    const auto most = FixedNumber(slowest->Mean(), 1);
+    const auto least = FixedNumber(fastest->mean, 1);
+    const auto most = FixedNumber(slowest->mean, 1);
     double won = 0;
     for (const auto& leader : leaders)
     {
@@ -121,20 +121,6 @@ ThirdSiteText(Duration heartbeat)
            "up and one of them has the leader, no write waits for it.";
 }
 
-/// Whether pairs of runs show that one choice is slower than the other.
-bool
-Disambiguated(const study::Choice& slower, const study::Choice& faster)
-{
-    auto differences = slower.Means();
-    const auto means = faster.Means();
-    for (std::size_t i = 0; i < differences.size(); ++i)
-    {
-        differences[i] -= means[i];
-    }
-    const auto interval = IntervalOfMean(differences, study::ADVICE_CONFIDENCE);
-    return interval.mean > interval.halfWidth;
-}
-
 /// "writes continue when any one site is lost", or when which one is and when not.
 std::string
 Survival(const study::Choice& choice, const std::string& unit)
@@ -191,36 +177,31 @@ RecoverySteps(const study::Choice& best, const study::AdviceQuestion& question)
 }
 
 std::string
-Ties(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
+Ties(const std::vector<study::Choice>& choices)
 {
     std::vector<std::string> ties;
-    std::vector<std::string> unsure;
+    std::vector<std::string> unresolved;
     const auto& best = choices.front();
-    for (std::size_t i = 1; i < choices.size(); ++i)
+    for (const auto& other : std::span(choices).subspan(1))
     {
-        const auto& other = choices[i];
         if (study::IsAsGood(other, best))
         {
             ties.push_back(other.name);
         }
-        else if (other.simulated && other.failure.empty() && other.Fatal() == best.Fatal() &&
-                 !Disambiguated(other, best))
+        else if (other.failure.empty() && other.Fatal() == best.Fatal() &&
+                 !study::ContrastWithBest(other, best).IsClear())
         {
-            unsure.push_back(other.name);
+            unresolved.push_back(other.name);
         }
     }
-    const auto within = FixedNumber(100 * study::AS_GOOD_WITHIN, 0);
-    const auto doubt =
-        question.replications == 1
-            ? "With one run each, differences in latency may be noise.\n"
-            : fmt::format("Slower, although with {} runs the difference may be noise: {}.\n",
-                          question.replications,
-                          output::Join(unsure, " | "));
+    const auto within = FixedNumber(100 * best.metric.least.share, 0);
     return (ties.empty() ? ""
                          : fmt::format("Equally good, within {} %: {}.\n",
                                        within,
                                        output::Join(ties, " | "))) +
-           (unsure.empty() ? "" : doubt);
+           (unresolved.empty()
+                ? ""
+                : fmt::format("Not clearly slower: {}.\n", output::Join(unresolved, " | ")));
 }
 
 std::string
@@ -249,9 +230,9 @@ LeaderText(const study::Choice& best)
                : fmt::format("Leader: etcd can elect any member, and a restart can change it. "
                              "Latency is {} with the "
                              "leader at {} and {} at {}, so etcdctl move-leader saves up to {}.\n",
-                             output::LatencyText(fastest.Mean()),
+                             output::LatencyText(fastest.mean),
                              fastest.leader,
-                             output::LatencyText(slowest.Mean()),
+                             output::LatencyText(slowest.mean),
                              slowest.leader,
                              output::LatencyText(gain));
 }
@@ -285,7 +266,7 @@ LatencyByLeader(const study::Choice& best)
     std::stable_sort(sorted.begin(), sorted.end(), IsFaster);
     const auto last =
         std::adjacent_find(sorted.begin(), sorted.end(), [](const auto& a, const auto& b) {
-            return b.Mean() > FAR_APART * a.Mean();
+            return b.mean > FAR_APART * a.mean;
         });
     if (last == sorted.end())
     {
@@ -302,20 +283,22 @@ LatencyByLeader(const study::Choice& best)
 }
 
 std::string
-LatencyAfter(const study::LossFigures& loss)
+LatencyAfter(const study::LossFigures& loss, const std::string& operation)
 {
     auto sorted = loss.leaders;
     std::stable_sort(sorted.begin(), sorted.end(), IsFaster);
     if (sorted.empty() ||
-        sorted.back().Mean() <= (1 + study::AS_GOOD_WITHIN) * sorted.front().Mean())
+        sorted.back().mean <=
+            (1 + study::MetricNamed("write_mean_ms").least.share) * sorted.front().mean)
     {
-        return FixedNumber(loss.Mean(), 2);
+        const auto mean = loss.Mean(operation);
+        return mean ? FixedNumber(*mean, 2) : "-";
     }
     return fmt::format("{} with leader {}, {}{} with {}",
-                       FixedNumber(sorted.front().Mean(), 2),
+                       FixedNumber(sorted.front().mean, 2),
                        sorted.front().leader,
                        sorted.size() > 2 ? "up to " : "",
-                       FixedNumber(sorted.back().Mean(), 2),
+                       FixedNumber(sorted.back().mean, 2),
                        sorted.back().leader);
 }
 
@@ -359,7 +342,7 @@ AdviceRemarks(const std::vector<study::Choice>& choices,
     const auto& best = choices.front();
     const auto kubernetes = KubernetesRemark(best, question.unit);
     return RecoverySteps(best, question) + (details ? NewClusterRecovery(best) : "") +
-           (kubernetes.empty() ? "" : kubernetes + "\n") + Ties(choices, question) +
+           (kubernetes.empty() ? "" : kubernetes + "\n") + Ties(choices) +
            ApiServersText(choices, question) + FreeText(best) + (details ? LeaderText(best) : "") +
            TimersText(best, details);
 }

@@ -21,7 +21,7 @@ std::string LatencyByLeader(const study::Choice& best);
 
 /// What a request takes after a loss, in ms: "9.47". If it matters who leads then, "42.02 if dc2
 /// leads, 84.02 if witness".
-std::string LatencyAfter(const study::LossFigures& loss);
+std::string LatencyAfter(const study::LossFigures& loss, const std::string& operation);
 
 /// {"table", "api_servers", "within_ms", "assumed_ms", "says"}: the question with a witness.
 /// @param matrix of two sites

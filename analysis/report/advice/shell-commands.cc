@@ -235,8 +235,8 @@ LeaderTopic(const study::Choice& choice, const ShellBlocks& blocks)
                                   "{} is best, with a latency of {} "
                                   "instead of up to {}.",
                                   best.leader,
-                                  output::LatencyText(best.Mean()),
-                                  output::LatencyText(choice.SlowestLeader().Mean()))
+                                  output::LatencyText(best.mean),
+                                  output::LatencyText(choice.SlowestLeader().mean))
                     : "Transfer leadership before you restart the leader.",
             blocks.MoveLeader(matters ? best.leader : "")};
 }

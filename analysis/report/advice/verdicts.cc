@@ -2,7 +2,7 @@
 #include "analysis/report/advice/verdicts.h"
 
 #include "analysis/output/text.h"
-#include "analysis/study/advise/kubernetes-outage.h"
+#include "model/kubernetes/control-plane-config.h"
 
 namespace etcdlab::report
 {
@@ -111,8 +111,8 @@ LongestPathText(const study::TimerFacts& timers)
 std::string
 KubernetesRemark(const study::Choice& choice, const std::string& unit)
 {
-    const auto outageOf = [&choice](const study::LossFigures& loss) {
-        return study::KubernetesOutage(choice, loss).value_or(0);
+    const auto outageOf = [](const study::LossFigures& loss) {
+        return loss.KubernetesOutage().value_or(0);
     };
     double longest = 0;
     for (const auto& loss : choice.losses)
@@ -133,13 +133,12 @@ KubernetesRemark(const study::Choice& choice, const std::string& unit)
                                 return isLong(loss) ? loss.site : "";
                             });
     return fmt::format(
-        "Kubernetes works again about {} s after {} is lost. This estimate assumes kubeadm's "
+        "Kubernetes works again about {} s after {} is lost. This assumes kubeadm's "
         "timers, and that standbys must take over from kube-controller-manager and "
-        "kube-scheduler.{} Pods on lost workers are replaced after about 6 minutes at the "
+        "kube-scheduler. Pods on lost workers are replaced after about 6 minutes at the "
         "earliest.",
         FixedNumber(longest, 0),
-        lost,
-        choice.endpoints == "all" ? " With external etcd, it is only a rough estimate." : "");
+        lost);
 }
 
 std::string

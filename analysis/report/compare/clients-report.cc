@@ -2,6 +2,7 @@
 #include "analysis/report/compare/clients-report.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/metric-words.h"
 #include "analysis/report/verdict-words.h"
 #include "analysis/study/compare/figures.h"
 #include "model/base/precondition.h"
@@ -13,11 +14,39 @@ namespace etcdlab::report
 namespace
 {
 
+/// The mean over the leaders and the seeds.
 double
-MeanLatencyOf(const Summary& run, const std::string& operation)
+MeanLatencyOf(const study::Side& side, const std::string& operation)
 {
-    const auto found = run.latency.find(operation);
-    return found == run.latency.end() ? 0 : found->second.at(ALL_MEMBERS).mean;
+    double sum = 0;
+    for (const auto& seed : side.seeds)
+    {
+        const auto run = study::AveragedOverLeaders(seed);
+        sum += run.latency.contains(operation) ? run.latency.at(operation).at(ALL_MEMBERS).mean : 0;
+    }
+    return sum / static_cast<double>(side.seeds.size());
+}
+
+/// For what hardly depends on the seed.
+Summary
+FirstRun(const study::ClientFigures& figures)
+{
+    return study::AveragedOverLeaders(figures.healthy.seeds.front());
+}
+
+/// 0 if no run has the metric.
+double
+MeanValue(const study::Runs& runs, const std::string& metric)
+{
+    return study::MeanIn(runs, study::MetricNamed(metric)).value_or(Reading()).value;
+}
+
+/// After a leadership transfer: that of the writes, or of the reads if there are none.
+double
+LatencyAfterTransfer(const study::Runs& runs)
+{
+    const double writes = MeanValue(runs, "changed_write_mean_ms");
+    return writes > 0 ? writes : MeanValue(runs, "changed_read_mean_ms");
 }
 
 /// The share of requests that the leader itself took.
@@ -58,7 +87,7 @@ CostsTable(const std::vector<study::ClientFigures>& figures)
     std::vector<Summary> runs;
     for (const auto& each : figures)
     {
-        runs.push_back(each.run);
+        runs.push_back(FirstRun(each));
     }
     const auto operations = study::OperationsOf(runs);
     Rows rows = {{"clients"}};
@@ -79,23 +108,22 @@ CostsTable(const std::vector<study::ClientFigures>& figures)
         row = {each.way};
         for (const auto& operation : operations)
         {
-            row.push_back(FixedNumber(MeanLatencyOf(each.run, operation), 1));
+            row.push_back(FixedNumber(MeanLatencyOf(each.healthy, operation), 1));
         }
-        row.push_back(Percent(ShareOfLeader(each.run)));
-        row.push_back(FixedNumber(KilobytesEach(each.run), 1));
+        row.push_back(Percent(ShareOfLeader(FirstRun(each))));
+        row.push_back(FixedNumber(KilobytesEach(FirstRun(each)), 1));
         if (first.price)
         {
-            row.push_back(FixedNumber(each.run.traffic.pricePerMillionRequests, 2));
+            row.push_back(FixedNumber(FirstRun(each).traffic.pricePerMillionRequests, 2));
         }
     }
     return ColumnsPart(rows);
 }
 
 std::string
-TroubleText(const std::optional<study::TroubledPuts>& puts)
+BadSecondsCell(const study::Runs& runs)
 {
-    return puts ? Percent(puts->late) + " % late, " + FixedNumber(puts->noAnswerSeconds, 1) + " s"
-                : "-";
+    return runs.empty() ? "-" : AmountText(study::MetricNamed("bad_s"), MeanValue(runs, "bad_s"));
 }
 
 Part
@@ -104,43 +132,28 @@ TroublesTable(const std::vector<study::ClientFigures>& figures)
     Rows rows = {{"clients", "follower paused", "leader paused", "leader moved", "proxy crashed"}};
     for (const auto& each : figures)
     {
-        const auto& moved = each.leaderMoved;
-        rows.push_back(
-            {each.way,
-             TroubleText(each.followerPaused),
-             TroubleText(each.leaderPaused),
-             moved ? "to " + moved->to + ": " + FixedNumber(moved->mean, 1) + " ms" : "-",
-             TroubleText(each.proxyDies)});
+        const auto moved = fmt::format(
+            "to {}: {} ms", each.movedTo, FixedNumber(LatencyAfterTransfer(each.leaderMoved), 1));
+        rows.push_back({each.way,
+                        BadSecondsCell(each.followerPaused),
+                        BadSecondsCell(each.leaderPaused),
+                        each.leaderMoved.empty() ? "-" : moved,
+                        BadSecondsCell(each.proxyDies)});
     }
     return ColumnsPart(
         rows,
         1,
-        fmt::format(
-            "Each API server sends {} puts/s here, whatever the scenario's load.\n"
-            "late: the share of puts that fail or miss the deadline during the one-minute fault\n"
-            "s: the longest time in which an API server could not reach the leader\n"
-            "ms: mean put latency in the minute after the leadership transfer was requested",
-            study::TROUBLED_RATE));
-}
-
-/// "e1", or "e1 (us-east)" if it stands in a site.
-std::string
-LeaderText(const RunFacts& facts)
-{
-    for (const auto& member : facts.members)
-    {
-        if (member.name == facts.leader && !member.site.empty())
-        {
-            return member.name + " (" + member.site + ")";
-        }
-    }
-    return facts.leader;
+        "s: mean bad seconds, as `etcdlab run` counts them. A pause lasts for one minute\n"
+        "ms: mean latency after the leadership transfer");
 }
 
 nlohmann::ordered_json
-TroubleJson(const study::TroubledPuts& puts)
+TroubleJson(const study::Runs& runs)
 {
-    return {{"late", puts.late}, {"no_answer_s", puts.noAnswerSeconds}};
+    const double bad = MeanValue(runs, "bad_s");
+    return {{"bad_s", bad},
+            {"late", std::min(1.0, bad / ToSeconds(study::TROUBLE_LASTS))},
+            {"no_answer_s", MeanValue(runs, "longest_outage_ms") / 1000}};
 }
 
 } // namespace
@@ -152,17 +165,19 @@ ClientWaysParts(const std::string& scenario, const std::vector<study::ClientFigu
     const auto& first = figures.front();
     std::vector<study::Contender> ways;
     std::ranges::transform(figures, std::back_inserter(ways), [](const auto& each) {
-        return study::Contender{each.way, "with " + each.way, {{0, study::ReadingsOf(each.run)}}};
+        return study::Contender{
+            each.way, "with " + each.way, study::ContendersOf({each.healthy}).front().runs};
     });
     auto headline = AnswerComparison(ways).headline;
-    headline.Add(fmt::format(
-        "This holds for {} without faults, while {} is the leader, unless a row names another. "
-        "Another leader can change the ranking.",
-        scenario,
-        LeaderText(first.run.facts)));
+    const auto& leader = first.healthy.scenario.value().leader;
+    headline.Add(fmt::format("This holds for {} without faults, {}.",
+                             scenario,
+                             leader.empty()
+                                 ? "on average over its leaders"
+                                 : "while " + leader + " leads, unless a row names another"));
     return {TextPart(headline.sentence + " " + headline.why),
             CostsTable(figures),
-            first.leaderPaused ? TroublesTable(figures) : Part()};
+            first.leaderPaused.empty() ? Part() : TroublesTable(figures)};
 }
 
 nlohmann::ordered_json
@@ -172,29 +187,29 @@ ClientWaysJson(const std::vector<study::ClientFigures>& figures)
     for (const auto& each : figures)
     {
         nlohmann::ordered_json latency;
-        for (const auto& operation : study::OperationsOf({each.run}))
+        for (const auto& operation : study::OperationsOf({FirstRun(each)}))
         {
-            latency[operation] = MeanLatencyOf(each.run, operation);
+            latency[operation] = MeanLatencyOf(each.healthy, operation);
         }
         auto& way = ways.emplace_back();
         way = {{"clients", each.way},
-               {"leader", each.run.facts.leader},
+               {"leader", each.healthy.scenario.value().leader},
                {"latency_ms", latency},
-               {"share_at_leader", ShareOfLeader(each.run)},
-               {"traffic", TrafficJson(each.run.traffic)}};
+               {"share_at_leader", ShareOfLeader(FirstRun(each))},
+               {"traffic", TrafficJson(FirstRun(each).traffic)}};
         for (const auto& [name, puts] : {std::pair("follower_paused", &each.followerPaused),
                                          std::pair("leader_paused", &each.leaderPaused),
                                          std::pair("proxy_dies", &each.proxyDies)})
         {
-            if (*puts)
+            if (!puts->empty())
             {
-                way[name] = TroubleJson(**puts);
+                way[name] = TroubleJson(*puts);
             }
         }
-        if (each.leaderMoved)
+        if (!each.leaderMoved.empty())
         {
-            way["leader_moved"] = {{"to", each.leaderMoved->to},
-                                   {"put_ms", each.leaderMoved->mean}};
+            way["leader_moved"] = {{"to", each.movedTo},
+                                   {"put_ms", LatencyAfterTransfer(each.leaderMoved)}};
         }
     }
     return ways;

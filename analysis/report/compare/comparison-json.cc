@@ -222,14 +222,15 @@ VerdictJson(const study::Verdict& verdict)
 OrderedJson
 ComparisonJson(const study::Comparison& comparison, const study::DecidingMetric& by)
 {
-    const auto& sides = comparison.sides;
+    auto sides = comparison.sides;
     std::vector<Summary> runs;
     OrderedJson json;
-    for (const auto& side : sides)
+    for (auto& side : sides)
     {
+        json["runs"].push_back(SummaryJson(side.seeds[0]));
+        json["scenarios"].push_back(side.seeds[0].facts.scenario);
+        std::ranges::transform(side.seeds, side.seeds.begin(), study::AveragedOverLeaders);
         runs.insert(runs.end(), side.seeds.begin(), side.seeds.end());
-        side.seeds.size() == 1 ? json["runs"].push_back(SummaryJson(side.seeds[0]))
-                               : json["scenarios"].push_back(side.seeds[0].facts.scenario);
     }
     if (sides[0].seeds.size() > 1)
     {
@@ -244,7 +245,7 @@ ComparisonJson(const study::Comparison& comparison, const study::DecidingMetric&
     {
         json["missing"].push_back({{"seed", seed}, {"why", why}});
     }
-    const auto all = study::ContendersOf(sides);
+    const auto all = study::ContendersOf(comparison.sides);
     const auto answer = AnswerComparison(all, by);
     json["answer"] = answer.headline.sentence;
     json["factors"] = FactorsJson(sides, runs);

@@ -7,7 +7,6 @@
 #include "analysis/study/metrics/verdict.h"
 
 #include <algorithm>
-#include <cmath>
 
 namespace etcdlab::report
 {
@@ -17,12 +16,12 @@ namespace
 
 struct CheckedValue
 {
-    std::optional<study::Reading> reading = {};
+    std::optional<Reading> reading = {};
     std::optional<bool> isMet = {}; //!< Unset if it was not checked.
-    bool mayBeChance = false;
+    std::size_t runs = 0;           //!< If it is a percentile.
 };
 
-study::Reading
+Reading
 SurvivalByRule(const Scenario& scenario, const study::MetricInfo& metric)
 {
     const study::LayoutFailures failures(scenario);
@@ -37,37 +36,64 @@ SurvivalByRule(const Scenario& scenario, const study::MetricInfo& metric)
     return study::SurvivalReadings(counts).at(metric.path);
 }
 
-/// Whether other seeds, or the leaders that they elect, could change the result. One seed of several
-/// that misses the bound is a miss.
-bool
-MayBeChance(const study::Objective& objective, study::Reading worst, const study::Runs& runs)
+/// With the worst leader.
+CheckedValue
+CheckMetric(const study::Objective& objective,
+            const study::Side& side,
+            const study::Runs& runs,
+            const study::Repeater& repeater)
 {
-    if (study::MayMissLeaders(runs, objective.metric.path) && std::isfinite(worst.leaderEffect))
+    const auto& metric = objective.metric;
+    std::vector<Reading> means;
+    std::map<std::string, std::vector<Reading>> random;
+    for (const auto& [leader, own] : study::RunsByLeader(runs))
     {
-        worst.below += worst.leaderEffect;
-        worst.above += worst.leaderEffect;
+        const auto mean = study::MeanIn(own, metric);
+        if (mean && mean->isRandom && mean->IsBounded() && side.scenario)
+        {
+            random[leader] = study::ReadingsIn(own, metric);
+        }
+        else if (mean)
+        {
+            means.push_back(*mean);
+        }
     }
-    return (runs.size() == 1 || objective.IsMetBy(worst)) && objective.IsCloseTo(worst);
+    const auto worst = study::WorstReading(means, metric);
+    if (random.empty() || (worst && !objective.IsMetBy(*worst)))
+    {
+        return worst ? CheckedValue{worst, objective.IsMetBy(*worst)} : CheckedValue();
+    }
+    const auto percentile = study::RepeatWorstLeader(
+        side.scenario.value(), random, objective, side.isStored ? study::Repeater() : repeater);
+    if (!percentile.hasInterval && objective.IsMetBy(percentile.reading) && side.isStored)
+    {
+        return {};
+    }
+    means.push_back(percentile.reading);
+    const auto shown = study::WorstReading(means, metric);
+    return {shown, percentile.Meets(objective), shown == percentile.reading ? percentile.runs : 0};
 }
 
 CheckedValue
-CheckObjective(const study::Objective& objective, const study::Side& side, const study::Runs& runs)
+CheckObjective(const study::Objective& objective,
+               const study::Side& side,
+               const study::Runs& runs,
+               const study::Repeater& repeater)
 {
     const auto& metric = objective.metric;
-    const auto readings = study::IsSurvival(metric) && side.scenario
-                              ? std::vector{SurvivalByRule(*side.scenario, metric)}
-                              : study::ReadingsIn(runs, metric);
-    const auto worst = study::WorstReading(readings, metric);
+    if (study::IsSurvival(metric) && side.scenario)
+    {
+        const auto survival = SurvivalByRule(*side.scenario, metric);
+        return {survival, objective.IsMetBy(survival)};
+    }
     const bool applies = study::IsOfHealthyCluster(metric) || HadFaults(side.seeds.front().facts);
-    if (applies && metric.source == study::MetricSource::LATENCY && readings.size() < runs.size())
+    if (applies && metric.source == study::MetricSource::LATENCY &&
+        study::ReadingsIn(runs, metric).size() < runs.size())
     {
         return {.isMet = false}; // The phase has no such request.
     }
-    return worst && (applies || !objective.IsMetBy(*worst))
-               ? CheckedValue{worst,
-                              objective.IsMetBy(*worst),
-                              MayBeChance(objective, *worst, runs)}
-               : CheckedValue();
+    const auto value = CheckMetric(objective, side, runs, repeater);
+    return applies || value.isMet == false ? value : CheckedValue();
 }
 
 std::string
@@ -78,7 +104,7 @@ CheckedText(const study::Objective& objective, const CheckedValue& value)
                                       *value.isMet ? "pass" : "FAIL",
                                       value.reading ? ScoreText(objective.metric, *value.reading)
                                                     : "no such request was measured",
-                                      value.mayBeChance                     ? " (may be chance)"
+                                      value.runs > 0 ? fmt::format(" (p90 of {} runs)", value.runs)
                                       : study::IsSurvival(objective.metric) ? " (quorum only)"
                                                                             : "");
 }
@@ -87,7 +113,8 @@ CheckedText(const study::Objective& objective, const CheckedValue& value)
 
 ObjectiveCheck
 CheckObjectives(const std::vector<study::Objective>& objectives,
-                const std::vector<study::Side>& sides)
+                const std::vector<study::Side>& sides,
+                const study::Repeater& repeater)
 {
     if (objectives.empty() || sides.empty())
     {
@@ -108,7 +135,8 @@ CheckObjectives(const std::vector<study::Objective>& objectives,
         rows[0].push_back(sides.size() > 1 ? side.name : "");
         for (std::size_t i = 0; i < objectives.size(); ++i)
         {
-            const auto value = CheckObjective(objectives[i], sides[check.sides.size()], side.runs);
+            const auto value =
+                CheckObjective(objectives[i], sides[check.sides.size()], side.runs, repeater);
             rows[i + 1].push_back(CheckedText(objectives[i], value));
             auto& met = json["met"][objectives[i].metric.name];
             met = value.isMet ? nlohmann::ordered_json(*value.isMet) : nullptr;

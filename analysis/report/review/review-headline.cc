@@ -39,7 +39,9 @@ Advantage(study::Verdict verdict, Contrast::Outcome outcome)
     };
     std::ranges::stable_sort(verdict.contrasts, {}, isLatency);
     const auto& first = *verdict.First(outcome);
-    return first.metric->advantage + (isLatency(first) ? " in the worst case" : "");
+    return first.metric->advantage + (isLatency(first) && !study::IsOfHealthyCluster(*first.metric)
+                                          ? " in the worst case"
+                                          : "");
 }
 
 class ReviewVerdict
@@ -127,7 +129,9 @@ class ReviewVerdict
             });
         });
         const auto load = [this](auto i) {
-            return ConditionsOf(m_review.layouts[i].scenario).load;
+            const auto& scenario = m_review.layouts[i].scenario;
+            return ThreeDigits(scenario.workload.rate *
+                               static_cast<double>(scenario.ClientNodes().size()));
         };
         Headline premises;
         premises.Add(unplaced.empty()
@@ -136,7 +140,7 @@ class ReviewVerdict
                                ", each member without a site counts as a region of its own.");
         premises.Add(Those([&load](auto i) { return load(i) != load(0); }).empty()
                          ? ""
-                         : "The load per API server differs, which also affects latency.");
+                         : "The load differs, which also affects latency.");
         return premises.why;
     }
 
@@ -148,7 +152,7 @@ class ReviewVerdict
             const auto isOverloaded = [&layout](auto trial) {
                 return std::ranges::any_of(
                     layout.trials[trial].effect.readings, [](const auto& each) {
-                        return each.second.unbounded == study::Unbounded::OVERLOADED;
+                        return each.second.unbounded == Unbounded::OVERLOADED;
                     });
             };
             const auto first = std::ranges::find_if(healthy, isOverloaded);
@@ -296,13 +300,6 @@ class ReviewVerdict
                 say(needsRates ? "needs failure rates for" : "has no run that measures",
                     needsRates ? "need failure rates for" : "have no run that measures",
                     Those([&](auto i) { return !score.values[i].worst; }));
-                say("is so close to its bound that the seed may decide",
-                    "are so close to their bound that the seed may decide",
-                    Those([&](auto i) {
-                        return score.values[i].worst &&
-                               (m_review.replications == 1 || !score.IsMissedBy(i)) &&
-                               score.objective->IsCloseTo(*score.values[i].worst);
-                    }));
             }
         }
         return misses.why;
@@ -320,8 +317,8 @@ class ReviewVerdict
                    ? ""
                    : fmt::format("The price of {} is latency: {}, against {} with {}.",
                                  Badge(layout),
-                                 ScoreText(metric, values[layout]),
-                                 ScoreText(metric, values[faster[0]]),
+                                 ScoreText(metric, values[layout].mean.value()),
+                                 ScoreText(metric, values[faster[0]].mean.value()),
                                  Badge(faster[0]));
     }
 

@@ -12,6 +12,7 @@
 #include "model/base/contains.h"
 
 #include <algorithm>
+#include <cmath>
 #include <span>
 
 namespace etcdlab::report
@@ -24,7 +25,8 @@ using ReviewData = nlohmann::ordered_json;
 
 constexpr const char* REVIEW_METHOD =
     "Each single failure is simulated at every target and with every leader. A layout survives it "
-    "if writes resume without a repair.";
+    "if writes resume without a repair. The worst failovers are repeated, and p90 is their 90th "
+    "percentile.";
 
 std::string
 Unmarked(std::string text)
@@ -56,9 +58,7 @@ AssumptionsOfLayout(const study::ReviewedLayout& layout, const study::ReviewedLa
         layout.trials, [](const auto& trial) { return trial.effect.anyPartlyCutOff; });
     auto unrated = study::FailureNames(study::FailureKind::SINGLES);
     std::erase_if(unrated, [&](const auto& name) { return scenario.failureRates.contains(name); });
-    return {scenario.kubernetes
-                ? "the leader-election leases on the node that fails"
-                : ThreeDigits(scenario.workload.rate) + " requests/s from each API server",
+    return {scenario.kubernetes ? "the leader-election leases on the node that fails" : "",
             machines,
             ignoresQuota ? "the database never reaches its quota" : "",
             "no member lags when a failure begins",
@@ -143,6 +143,13 @@ AddSiteMap(const Scenario& scenario, ReviewData& json)
             }
         }
     }
+}
+
+/// An objective must hold with every leader, so its row shows the range.
+bool
+ShowsMean(const study::Score& score, const study::ScoreValue& value)
+{
+    return value.mean && value.mean->IsBounded() && !score.objective;
 }
 
 class ReviewWriter
@@ -283,13 +290,20 @@ class ReviewWriter
             }
             return fmt::format("{} of {} pairs", pairs.survived, pairs.total);
         }
-        const bool byLeader = value.trial && value.worst &&
-                              study::IsOfHealthyCluster(score.metric) &&
-                              value.best < value.worst->value - 2 * value.worst->below;
-        return score.metric.name == study::SINGLES_SURVIVED ? "kinds"
-               : byLeader                                   ? "by leader"
-               : value.ifSurvived                           ? "if survived"
-                                                            : "";
+        if (score.metric.name == study::SINGLES_SURVIVED)
+        {
+            return "kinds";
+        }
+        if (value.best && value.worst &&
+            std::abs(value.worst->value - *value.best) > 2 * value.worst->below)
+        {
+            return ShowsMean(score, value) ? ScoreText(score.metric, value) + " by leader"
+                                           : "by leader";
+        }
+        const bool isPercentile = value.failovers && value.worst == value.failovers->reading;
+        return output::Join(std::vector<std::string>{isPercentile ? "p90" : "",
+                                                     value.ifSurvived ? "if survived" : ""},
+                            ", ");
     }
 
     ReviewData Value(std::size_t layout, std::size_t row)
@@ -297,10 +311,12 @@ class ReviewWriter
         const auto& score = m_card.scores[row];
         const auto& value = score.values[layout];
         ReviewData json = {{"value",
-                            value.worst && value.worst->unbounded == study::Unbounded::NO
+                            value.worst && value.worst->unbounded == Unbounded::NO
                                 ? ReviewData(value.worst->value)
                                 : ReviewData()},
-                           {"text", ScoreText(score.metric, value)},
+                           {"text",
+                            ShowsMean(score, value) ? ScoreText(score.metric, *value.mean)
+                                                    : ScoreText(score.metric, value)},
                            {"note", Note(layout, score)},
                            {"if_survived", value.ifSurvived},
                            {"best", m_card.IsBest(layout, row)}};
@@ -308,6 +324,10 @@ class ReviewWriter
             CanFailDespiteALeader(m_review.layouts[layout]))
         {
             json["text"] = ScoreText(score.metric, value) + " (etcd only)";
+        }
+        if (value.mean && value.mean->IsBounded())
+        {
+            json["mean"] = value.mean->value;
         }
         if (score.objective)
         {
@@ -396,8 +416,8 @@ TrialJson(const study::FailureRun& run)
             {"timeline", TimelineJson(run.summary)}};
 }
 
-nlohmann::ordered_json
-ReviewJson(study::Review review, const std::vector<std::vector<nlohmann::json>>& results)
+bool
+TakeResults(study::Review& review, const std::vector<std::vector<nlohmann::json>>& results)
 {
     for (std::size_t layout = 0; layout < results.size(); ++layout)
     {
@@ -406,6 +426,12 @@ ReviewJson(study::Review review, const std::vector<std::vector<nlohmann::json>>&
             results[layout][trial].at("effect").get_to(review.layouts[layout].trials[trial].effect);
         }
     }
+    return study::AddRepetitions(review);
+}
+
+nlohmann::ordered_json
+ReviewJson(const study::Review& review, const std::vector<std::vector<nlohmann::json>>& results)
+{
     return ReviewWriter(review, results).Write();
 }
 

@@ -13,8 +13,12 @@ namespace etcdlab::report
 /// What ReviewJson needs of one trial.
 nlohmann::ordered_json TrialJson(const study::FailureRun& run);
 
-/// @param results the TrialJson of each trial, by layout
-nlohmann::ordered_json ReviewJson(study::Review review,
+/// Give the trials their effects, and plan the repetitions that the scores need.
+/// @param results the TrialJson of each trial, by layout  @return whether there are new trials
+bool TakeResults(study::Review& review, const std::vector<std::vector<nlohmann::json>>& results);
+
+/// Call it once TakeResults has added no trial.
+nlohmann::ordered_json ReviewJson(const study::Review& review,
                                   const std::vector<std::vector<nlohmann::json>>& results);
 
 } // namespace etcdlab::report

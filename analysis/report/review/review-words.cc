@@ -99,11 +99,11 @@ AvailabilitySentences(const study::ReviewTrial& trial)
 } // namespace
 
 std::string
-ScoreText(const study::MetricInfo& metric, const study::Reading& reading)
+ScoreText(const study::MetricInfo& metric, const Reading& reading)
 {
     if (!reading.IsBounded())
     {
-        return reading.unbounded == study::Unbounded::LASTING
+        return reading.unbounded == Unbounded::LASTING
                    ? "until repair"
                    : MetricCell(metric, {{0, {{{metric.path, reading}}}}});
     }
@@ -122,7 +122,8 @@ ScoreText(const study::MetricInfo& metric, const study::ScoreValue& value)
     {
         return "-";
     }
-    const auto [least, most] = std::minmax(value.best, value.worst->value);
+    const auto [least, most] =
+        std::minmax({value.best.value_or(value.worst->value), value.worst->value});
     return least == most || !value.worst->IsBounded() ? ScoreText(metric, *value.worst)
                                                       : AmountSpan(metric, least, most);
 }
@@ -185,7 +186,7 @@ EffectSentences(const study::ReviewTrial& trial)
         {
             text += " " +
                     MetricSentence(metric,
-                                   found->second.unbounded == study::Unbounded::LASTING
+                                   found->second.unbounded == Unbounded::LASTING
                                        ? "as long as the failure lasts"
                                        : ScoreText(metric, found->second)) +
                     ".";

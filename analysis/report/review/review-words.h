@@ -8,7 +8,7 @@ namespace etcdlab::report
 {
 
 /// "1.6 s", "6 of 7", "until repair". A survival is rounded down, so that only all of them are 100 %.
-std::string ScoreText(const study::MetricInfo& metric, const study::Reading& reading);
+std::string ScoreText(const study::MetricInfo& metric, const Reading& reading);
 
 /// The same with its range, if it has one: "8.2 to 64 ms". A dash if it has no value.
 std::string ScoreText(const study::MetricInfo& metric, const study::ScoreValue& value);

@@ -199,23 +199,27 @@ AssumedKubernetes(const Scenario& scenario)
                        : "");
 }
 
-/// Evenly spaced requests queue less than random ones, and can fall into step with a timeout. Requests
-/// that arrive together wait for each other's fsyncs.
+/// Empty if a Kubernetes cluster or a request trace is the load.
 std::string
-AssumedArrivals(const Scenario& scenario)
+AssumedLoad(const Scenario& scenario)
 {
     const auto& load = scenario.workload;
-    if (scenario.kubernetes || load.type.name == "replay" || load.rate == 0)
+    const auto clients = scenario.ClientNodes().size();
+    if (scenario.kubernetes || load.type.name == "replay")
     {
         return "";
     }
+    if (load.rate == 0)
+    {
+        return SpokenCount(load.concurrency, "request") + " in flight" +
+               (clients > 1 ? " per API server, " : ", ");
+    }
     const bool isEven = load.arrivals == "even";
-    const bool coincide = isEven && !load.staggered && scenario.ClientNodes().size() > 1;
-    return fmt::format(", {} arrivals{}{}",
+    return fmt::format("{} requests/s ({}{}{}), ",
+                       output::Grouped(ThreeDigits(load.rate * static_cast<double>(clients))),
                        isEven ? "evenly spaced" : "Poisson",
-                       load.burst > 1 ? fmt::format(" of {} requests each", load.burst) : "",
-                       coincide ? " that coincide on all API servers (see workload.staggered)"
-                                : "");
+                       load.burst > 1 ? fmt::format(", {} at a time", load.burst) : "",
+                       isEven && !load.staggered && clients > 1 ? ", API servers in step" : "");
 }
 
 std::string
@@ -262,17 +266,18 @@ AssumedLeadership(const Scenario& scenario)
 } // namespace
 
 std::string
-AssumptionsLine(const Scenario& scenario)
+AssumptionsLine(const Scenario& scenario, const std::string& transport)
 {
     return fmt::format(
-        "{}, {}, {} transport, {}{}{}{}{}{}{}{}{}.",
+        "{}{}, {}, {}, {}, {} transport{}{}{}{}{}{}{}.",
+        AssumedLoad(scenario),
         AssumedDisks(scenario),
         AssumedCpus(scenario),
-        scenario.transport,
         AssumedVersions(scenario),
+        scenario.client.tls == true ? "TLS" : "no TLS",
+        transport.empty() ? scenario.transport : transport,
         AssumedLeadership(scenario),
         AssumedKubernetes(scenario),
-        AssumedArrivals(scenario),
         AssumedKeys(scenario),
         AssumedStartDelay(scenario),
         AssumedRoutes(scenario),

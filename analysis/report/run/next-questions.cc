@@ -10,6 +10,7 @@
 #include "analysis/report/run/load-begin.h"
 #include "analysis/report/run/run-headline.h"
 #include "analysis/stored/own-program.h"
+#include "analysis/study/leaders/every-leader.h"
 #include "analysis/study/sweep/run-row.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
@@ -30,7 +31,8 @@ class QuestionBuilder
 
     QuestionBuilder(const ReportedRun& run, const study::Simulator& simulator)
         : m_run(run),
-          m_scenario(*run.scenario),
+          m_scenario(study::AsSingleRun(*run.scenario, run.summary.facts)),
+          m_single(run.source + study::SingleRunOptions(*run.scenario, run.summary.facts)),
           m_simulator(simulator),
           m_outcomes(run.summary.facts.outcomes.value_or(Outcomes{})),
           m_subject(study::MainSubject({run.summary}))
@@ -101,7 +103,7 @@ class QuestionBuilder
                      : "It failed with \"" + slowest->outcome + "\".");
         return {{told.sentence,
                  told.why,
-                 fmt::format("etcdlab ladder {} --request {}", m_run.source, slowest->number)}};
+                 fmt::format("etcdlab ladder {} --request {}", m_single, slowest->number)}};
     }
 
     Question PreVote() const
@@ -333,12 +335,13 @@ class QuestionBuilder
         const auto summary = MakeSummary(result);
         return {{summary,
                  RunHeadline(summary, result.requests).sentence,
-                 "etcdlab run " + m_run.source + (... + (" --set " + ShellWord(settings))) +
+                 "etcdlab run " + m_single + (... + (" --set " + ShellWord(settings))) +
                      " --out what-if"}};
     }
 
     const ReportedRun& m_run;
-    const Scenario& m_scenario;
+    Scenario m_scenario;
+    std::string m_single; //!< The arguments of a command for this run, without the other leaders.
     const study::Simulator& m_simulator;
     Outcomes m_outcomes;
     study::Subject m_subject;

@@ -3,7 +3,6 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/run/run-clock.h"
-#include "analysis/study/metrics/readings.h"
 
 #include <algorithm>
 #include <iterator>
@@ -102,23 +101,6 @@ LeadersText(const Summary& run, const Outcomes& outcomes, Duration zero)
                        Seconds(outcomes.leaderless));
 }
 
-/// Another seed may elect another leader, which no interval of this run covers.
-std::string
-ChanceText(const Summary& run)
-{
-    const auto& facts = run.facts;
-    if (!facts.conditions || facts.members.size() < 2 ||
-        (!facts.conditions->leaderElected && IsSteady(facts.outcomes.value())))
-    {
-        return "";
-    }
-    const auto readings = study::ReadingsOf(run).byPath;
-    return std::ranges::any_of(readings,
-                               [](const auto& each) { return each.second.hasRandomLeader; })
-               ? "Elections are random, and another leader can change the results."
-               : "";
-}
-
 } // namespace
 
 std::vector<Field>
@@ -150,7 +132,7 @@ OutcomeFields(const Summary& run, const std::vector<RequestRecord>& requests)
 {
     const auto& outcomes = run.facts.outcomes.value();
     const auto zero = ClockZero(run.facts, requests);
-    auto fields = UnderLabel("Leader", {LeadersText(run, outcomes, zero), ChanceText(run)});
+    auto fields = UnderLabel("Leader", {LeadersText(run, outcomes, zero)});
     const auto tolerance = ToleranceText(run.facts);
     const bool isBehind = std::ranges::any_of(run.facts.members, [](const MemberResult& member) {
         return member.catchUp && !member.catchUp->finished;

@@ -2,6 +2,7 @@
 #include "analysis/report/run/run-headline.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/leader-words.h"
 #include "analysis/report/run/fault-words.h"
 #include "analysis/report/run/finding-words.h"
 #include "analysis/report/run/kubernetes-words.h"
@@ -38,7 +39,7 @@ class HeadlineBuilder
     /// The most important first.
     std::vector<std::string> Sentences() const
     {
-        auto all = m_findings.empty() ? std::vector{Capitalized(Speed()) + "."} : Opening();
+        auto all = m_findings.empty() ? std::vector{SpeedSentence()} : Opening();
         if (Has(FindingKind::OVERLOAD))
         {
             all.insert(all.begin() + 1,
@@ -124,6 +125,12 @@ class HeadlineBuilder
                    ClusterOutages(m_outcomes).windows, [&record](const Window& outage) {
                        return outage.start < record.start && record.start <= outage.end;
                    });
+    }
+
+    std::string SpeedSentence() const
+    {
+        const auto byLeader = LeadersSentence(m_run);
+        return byLeader.empty() ? Capitalized(Speed()) + "." : byLeader;
     }
 
     std::string Speed() const

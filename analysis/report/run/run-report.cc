@@ -30,7 +30,7 @@ AssumedSentences(const study::Side& side)
     const auto& facts = side.seeds.front().facts;
     if (side.scenario && !facts.emulation)
     {
-        return "Assumed: " + AssumptionsLine(*side.scenario);
+        return "Assumed: " + AssumptionsLine(*side.scenario, side.seeds.front().facts.transport);
     }
     const bool thesis = facts.accounting != Accounting::ETCD;
     return output::Join(
@@ -57,7 +57,7 @@ FootOf(const std::vector<study::Side>& sides, const std::vector<study::Contender
         origin += seeds.size() > 1 ? " to " + std::to_string(seeds.back().facts.seed) : "";
         origin += facts.emulation ? ". Real etcd " + facts.emulation->etcd + " on simulated links."
                                   : ". Simulated, not measured.";
-        origin += facts.defaults.empty() || facts.defaults == CURRENT_DEFAULTS
+        origin += !HasOlderDefaults(facts.defaults)
                       ? ""
                       : " The scenario uses the defaults of etcdlab " + facts.defaults + ".";
         origin = output::Join(std::vector{origin, AssumedSentences(sides[i])}, " ");
@@ -133,9 +133,8 @@ PathBars(const std::vector<ReportedRun>& runs,
     {
         auto& group = bars.groups.emplace_back(BarsByMember(runs[i], all[i].name, subject));
         std::vector<double> means;
-        std::ranges::transform(study::ReadingsIn(all[i].runs, metric),
-                               std::back_inserter(means),
-                               &study::Reading::value);
+        std::ranges::transform(
+            study::ReadingsIn(all[i].runs, metric), std::back_inserter(means), &Reading::value);
         group.mean =
             means.empty() ? group.mean : IntervalOfMean(means, study::CONFIDENCE_LEVEL).mean;
     }

@@ -2,6 +2,7 @@
 #include "analysis/report/run/run-text.h"
 
 #include "analysis/output/text.h"
+#include "analysis/report/leader-words.h"
 #include "analysis/report/run/finding-words.h"
 #include "analysis/report/run/kubernetes-timeline.h"
 #include "analysis/report/run/line-parts.h"
@@ -31,7 +32,7 @@ namespace
 std::string
 DefaultsLine(const RunFacts& facts)
 {
-    return facts.defaults.empty() || facts.defaults == CURRENT_DEFAULTS
+    return !HasOlderDefaults(facts.defaults)
                ? ""
                : "The scenario uses the defaults of etcdlab " + facts.defaults + ".\n";
 }
@@ -458,13 +459,18 @@ RunDocument(const Summary& run, const std::vector<RequestRecord>& requests, bool
     const auto hidden = details || !HasShortSummary(run)
                             ? metric_group::NONE
                             : metric_group::THROUGHPUT | metric_group::OVERALL_LATENCY;
+    const auto& leaders = run.facts.leaders;
+    const auto which =
+        leaders.empty() ? "" : "The run in which " + leaders[0].leader + " leads first:\n";
     return {.headline = RunHeadline(run, requests),
             .remarks = {DefaultsLine(run.facts),
                         IdealPartsSentence(run.facts.freeOfCharge),
                         UntilLine(run.facts),
                         FullLoadLine(run, requests)},
             .warnings = {WarningLines(run.facts.warnings, ~hidden)},
-            .parts = {TimelinePicture(run),
+            .parts = {LeadersTable(run),
+                      TextPart(which),
+                      TimelinePicture(run),
                       !details || HasShortSummary(run) ? RunSummaryPart(run, requests) : Part(),
                       details ? TextPart(FurtherFindings(run, requests)) : Part(),
                       details ? Indented(KubernetesTimelineTable(run)) : Part(),

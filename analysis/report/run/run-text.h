@@ -21,7 +21,8 @@ Document RunDocument(const Summary& run,
                      bool details = true);
 
 /// The text after "Assumed: ", without a line break:
-/// "ssd disk (fsync p99 2.48 ms), 4 CPU cores, tcp transport, etcd 3.6."
-std::string AssumptionsLine(const Scenario& scenario);
+/// "30 requests/s (Poisson), ssd disk (fsync p99 2.48 ms), 4 CPU cores, etcd 3.6, TLS, message transport."
+/// @param transport the one that ran, if that is known
+std::string AssumptionsLine(const Scenario& scenario, const std::string& transport = "");
 
 } // namespace etcdlab::report

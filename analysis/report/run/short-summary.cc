@@ -5,6 +5,7 @@
 #include "analysis/report/run/finding-words.h"
 #include "analysis/report/run/kubernetes-words.h"
 #include "analysis/report/run/run-clock.h"
+#include "analysis/results/downtime.h"
 #include "analysis/results/phases.h"
 #include "analysis/study/metrics/readings.h"
 
@@ -24,7 +25,7 @@ class ShortSummary
     ShortSummary(const Summary& run, const std::vector<RequestRecord>& requests)
         : m_run(run),
           m_requests(requests),
-          m_readings(study::ReadingsOf(run).byPath),
+          m_readings(study::ReadingsOfRun(run).byPath),
           m_findings(FindingsOf(run))
     {
     }
@@ -156,7 +157,9 @@ class ShortSummary
                             seen->NodesNotReady(),
                             history.workers,
                             output::SecondsText(history.notReady.back().start, 0)),
-                SpokenCount(history.evictions.size(), "pod") + " evicted",
+                LongestPodDowntime(m_run)
+                    ? SpokenCount(history.evictions.size(), "pod") + " evicted"
+                    : "no pods to evict (kubernetes.pods)",
                 HarmClause("a pod is down", "pod_downtime_s")};
     }
 
@@ -183,7 +186,7 @@ class ShortSummary
 
     const Summary& m_run;
     const std::vector<RequestRecord>& m_requests;
-    std::map<std::string, study::Reading> m_readings;
+    std::map<std::string, Reading> m_readings;
     std::vector<RunFinding> m_findings;
 };
 

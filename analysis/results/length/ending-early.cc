@@ -8,9 +8,15 @@ std::size_t
 RequestsInRound(const Scenario& scenario)
 {
     const auto endpoints = scenario.Endpoints();
-    if (endpoints == "proxy" && !scenario.proxy->OnApiServers())
+    if (endpoints == "proxy")
     {
-        return scenario.ProxyNodes().size();
+        const auto& proxy = *scenario.proxy;
+        const auto targets =
+            (proxy.targets.empty() ? scenario.topology.members : proxy.targets).size();
+        const bool reachesAll =
+            scenario.ProxySpreadsConnections() && scenario.workload.connections % targets == 0;
+        return (proxy.OnApiServers() ? 1 : scenario.ProxyNodes().size()) *
+               (reachesAll ? targets : 1);
     }
     return endpoints == "all" ? scenario.topology.members.size() : 1;
 }

@@ -44,7 +44,7 @@ double
 MostRequestsOfStage(const Scenario& scenario)
 {
     const double bytes =
-        scenario.transport == "message" ? MOST_BYTES_IN_MESSAGES : MOST_BYTES_IN_PACKETS;
+        scenario.FirstTransport() == "message" ? MOST_BYTES_IN_MESSAGES : MOST_BYTES_IN_PACKETS;
     return std::min(MOST_OF_ALL,
                     bytes / static_cast<double>(scenario.workload.valueSize.bytes + 1));
 }

@@ -79,7 +79,9 @@ class Analysis
         {
             return m_state;
         }
-        const auto spread = Note("throughput", MeasureThroughput(), THROUGHPUT_WITHIN);
+        // In an open loop, the throughput is an input.
+        const auto spread = m_open ? Capped(MeasureThroughput())
+                                   : Note("throughput", MeasureThroughput(), THROUGHPUT_WITHIN);
         m_state.intervals.throughput =
             Around(m_state.throughput, Widened("throughput", spread, THROUGHPUT_WITHIN));
         for (const auto operation : m_operations)
@@ -249,6 +251,11 @@ class Analysis
     /// A cluster that keeps up completes what arrives.
     double MeasureArrivals()
     {
+        if (m_scenario.workload.arrivals != "even" && !m_scenario.HasOwnNetwork())
+        {
+            m_state.throughput = m_scenario.workload.rate * static_cast<double>(m_clients.size());
+            return 0;
+        }
         double arrivals = 0;
         for (const auto& requests : m_clients)
         {
@@ -345,7 +352,8 @@ class Analysis
                 return Succeeded(request) && std::ranges::binary_search(requests, request);
             });
         };
-        const bool isCut = HadFaults(m_result.facts) && m_scenario.workload.arrivals != "even";
+        const bool isCut =
+            HadFaults(m_result.facts) && m_open && m_scenario.workload.arrivals != "even";
         for (const auto& [phase, kinds] : RequestsByPhase(m_result))
         {
             const auto all = among(kinds.at(PHASE_ALL));

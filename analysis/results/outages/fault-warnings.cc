@@ -61,20 +61,4 @@ EarlyEndWarning(const Scenario& scenario, const RunResult& result)
     return UnsettledWarning("the load ended " + what, "let it go on for longer");
 }
 
-std::optional<Warning>
-FewConnectionsWarning(const Scenario& scenario, const RunFacts& facts)
-{
-    const auto connections = scenario.workload.connections;
-    if (facts.faults.empty() || scenario.kubernetes || !scenario.proxy ||
-        scenario.proxy->targetPolicy.name != "round-robin" ||
-        connections >= scenario.topology.members.size())
-    {
-        return std::nullopt;
-    }
-    return Warning{"few-connections",
-                   "each API server has only " + SpokenCount(connections, "connection") +
-                       " through the proxy, so the effect of a fault depends on which member it "
-                       "reached; a real one has about 70, so raise workload.connections"};
-}
-
 } // namespace etcdlab

@@ -16,7 +16,4 @@ Warning UnsettledWarning(const std::string& reason, const std::string& remedy);
 /// @param result with its outages
 std::optional<Warning> EarlyEndWarning(const Scenario& scenario, const RunResult& result);
 
-/// A TCP proxy balances connections, not requests.
-std::optional<Warning> FewConnectionsWarning(const Scenario& scenario, const RunFacts& facts);
-
 } // namespace etcdlab

@@ -20,24 +20,6 @@ KubernetesWarnings(const kube::KubernetesConfig& config, const KubernetesResult&
                             "one then crash-loops, so it can return up to 5 minutes later than "
                             "simulated"});
     }
-    constexpr std::chrono::seconds REQUEST_TIMEOUT{60}; // kube-apiserver's --request-timeout
-    const auto isLate = [&](const kube::EtcdRequest& request) {
-        return request.outcome == "ok" && request.end - request.start > REQUEST_TIMEOUT;
-    };
-    if (const auto late = std::ranges::count_if(result.etcd, isLate); late > 0)
-    {
-        warnings.push_back({"no-deadline",
-                            "the latencies include " +
-                                SpokenCount(static_cast<std::uint64_t>(late), "etcd request") +
-                                " that succeeded after more than a minute, because an API server's "
-                                "background requests have no deadline"});
-    }
-    if (!history.notReady.empty() && result.pods.empty())
-    {
-        warnings.push_back({"no-pods",
-                            "the cluster has no pods, so none could be evicted; set "
-                            "kubernetes.pods to add some"});
-    }
     constexpr double SATURATED = 0.9;
     const auto busiest = std::ranges::max_element(
         history.cpuUtilization, {}, [](const auto& server) { return server.second; });

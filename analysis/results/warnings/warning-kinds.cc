@@ -50,10 +50,6 @@ WarningKinds()
                  SPEED | AVAILABILITY,
                  "the load is close to what TCP can carry over a lossy link, where the model is "
                  "least accurate"),
-        OfResult("large-cluster",
-                 SPEED,
-                 "more than five members are under a heavy write load, where the model is not "
-                 "validated"),
         OfResult("needs-packets",
                  SPEED | AVAILABILITY,
                  "a link was congested or dropped packets, which the transport `message` models "
@@ -72,13 +68,6 @@ WarningKinds()
         OfResult("ideal-resources",
                  SPEED,
                  "a capacity is only an upper bound, because disks or CPUs cost no time"),
-        OfResult("elected-leader",
-                 SPEED,
-                 "a capacity holds only for the member that happened to be elected"),
-        OfResult("flat-curve",
-                 SPEED,
-                 "a capacity is imprecise, because p99 varies between seeds or rises only slowly "
-                 "near its target"),
         OfResult("lagging-member",
                  ALL,
                  "a member fell ever further behind, so the cluster tolerates one failure fewer"),
@@ -103,10 +92,6 @@ WarningKinds()
                  AVAILABILITY,
                  "an ns-3 program, `emulate` or the limit of requests ended the run before it had "
                  "settled, so its metrics of outages and bad seconds have no values"),
-        OfResult("few-connections",
-                 AVAILABILITY,
-                 "a proxy balanced fewer connections than there are members, so the effect of a "
-                 "fault depends on which members they reached"),
         OfResult("never-completed", NONE, "some requests would have waited for ever"),
         OfResult(
             "release-failed", INSTALL, "a Helm release failed, so the run has no install time"),
@@ -114,13 +99,6 @@ WarningKinds()
             "api-server-restarts",
             KUBERNETES,
             "an API server failed its liveness probe, and a real one could take longer to return"),
-        OfResult("no-deadline",
-                 OVERALL_LATENCY,
-                 "background requests of an API server waited for more than a minute, and count as "
-                 "successful"),
-        OfResult("no-pods",
-                 KUBERNETES,
-                 "workers became NotReady, but had no pods that could be evicted"),
         OfResult("api-server-saturated", SPEED, "an API server's CPU was nearly always busy"),
         OfResult("k3s-exits",
                  KUBERNETES,
@@ -143,9 +121,6 @@ WarningKinds()
             "no-stable-leader", ALL, "no member reaches a quorum within the election timeout"),
         OfScenario(
             "reader-note", ALL, "a part of an input file was left out, or read with an assumption"),
-        OfScenario("only-leases",
-                   ALL,
-                   "a lease preset names a distribution, but the scenario has no `distribution`"),
         OfScenario(
             "flexible-quorum", ALL, "the scenario sets the sizes of quorums, which etcd cannot do"),
         OfScenario("unsafe-accounting",

@@ -7,8 +7,6 @@
 #include "analysis/results/numbers/headline.h"
 #include "analysis/results/numbers/statistics.h"
 #include "analysis/results/numbers/text.h"
-#include "analysis/results/outages/fault-warnings.h"
-#include "analysis/results/warnings/load-warnings.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/storage/sync-times.h"
 #include "model/transport/tcp-config.h"
@@ -199,8 +197,10 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
     };
     constexpr double NEARLY_FULL = 0.85;
     const auto* full = anyLine([&facts](const LineUse& line) {
-        return line.all.dropped > 0 || line.all.utilization > NEARLY_FULL ||
-               line.Name() == facts.congestedLine;
+        // Only its own node's traffic fills an interface, and both transports agree on that.
+        return line.all.dropped > 0 ||
+               (!line.isDefaultInterface &&
+                (line.all.utilization > NEARLY_FULL || line.Name() == facts.congestedLine));
     });
     if (full != nullptr && scenario.transport == "message")
     {
@@ -208,19 +208,20 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
                             LineText(full->Name()) +
                                 (full->all.dropped > 0 ? " dropped packets" : " was congested") +
                                 ", so the result depends on how TCP connections compete, which the "
-                                "transport message only approximates; use --set transport=tcp"});
+                                "transport message only approximates; use --set transport=auto"});
     }
     // Equipment usually buffers less than this (RFC 3439 recommends 250 ms).
     constexpr Duration DEEP_BUFFER = std::chrono::milliseconds(250);
     if (const auto* deep = anyLine([DEEP_BUFFER](const LineUse& line) {
-            return line.queue == DEFAULT_QUEUE && line.OfRequests().longestWait > DEEP_BUFFER;
+            return line.queue == DefaultQueue({line.bitsPerSecond}) &&
+                   line.OfRequests().longestWait > DEEP_BUFFER;
         }))
     {
         warnings.push_back({"default-queue",
                             "packets waited up to " + SpokenTime(deep->OfRequests().longestWait) +
                                 " for " + LineText(deep->Name()) +
                                 ", whose queue has the default length of " +
-                                std::to_string(DEFAULT_QUEUE) +
+                                std::to_string(deep->queue) +
                                 " packets; a shorter one would drop them instead, so set its queue "
                                 "to that of your equipment"});
     }
@@ -367,6 +368,15 @@ BottleneckTextOf(const RunFacts& facts)
                                                : facts.firstLeader.value_or(facts.leader));
 }
 
+bool
+NeedsPackets(const RunFacts& facts)
+{
+    return facts.transport == "message" &&
+           std::ranges::any_of(facts.warnings, [](const Warning& each) {
+               return each.code == "needs-packets" || each.code == "loss-limited";
+           });
+}
+
 void
 AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& result)
 {
@@ -402,15 +412,13 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     const auto obstacle = ObstacleWarning(scenario, state, result);
     for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state),
                                 DiskTailWarning(scenario, state),
-                                LossWarning(scenario, result),
-                                FewConnectionsWarning(scenario, facts)})
+                                LossWarning(scenario, result)})
     {
         if (warning)
         {
             facts.warnings.push_back(*warning);
         }
     }
-    std::ranges::copy(LoadWarnings(scenario, result), std::back_inserter(facts.warnings));
     if (auto& until = facts.until)
     {
         until->met = until->met && !obstacle && state.ofUntil.Factor() <= 1;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/advice.h"
 
-#include "analysis/results/numbers/mean-interval.h"
 #include "model/base/precondition.h"
+#include "model/workload/request-record.h"
 
 #include <algorithm>
 #include <cmath>
@@ -15,10 +15,11 @@ namespace etcdlab::study
 namespace
 {
 
-double
-MeanOf(const std::vector<double>& values)
+std::optional<double>
+MeanOfRuns(const Runs& runs, const MetricInfo& metric)
 {
-    return IntervalOfMean(values, ADVICE_CONFIDENCE).mean;
+    const auto mean = MeanIn(runs, metric);
+    return mean && mean->IsBounded() ? std::optional(mean->value) : std::nullopt;
 }
 
 /// A latency as tables show it.
@@ -31,50 +32,41 @@ InHundredths(double ms)
 bool
 Faster(const LeaderFigures& a, const LeaderFigures& b)
 {
-    return InHundredths(a.Mean()) < InHundredths(b.Mean());
+    return InHundredths(a.mean) < InHundredths(b.mean);
 }
 
 } // namespace
 
 double
-LeaderFigures::Mean() const
+LossFigures::LongestPause() const
 {
-    return MeanOf(means);
+    double longest = 0;
+    for (const auto& reading : ReadingsIn(runs, MetricNamed("longest_outage_ms")))
+    {
+        longest = std::max(longest, reading.value / 1000);
+    }
+    return longest;
 }
 
 double
 LossFigures::Pause() const
 {
-    return MeanOf(pauses);
+    return MeanIn(runs, MetricNamed("longest_outage_ms")).value_or(Reading()).value / 1000;
 }
 
-double
-LossFigures::LongestPause() const
+std::optional<double>
+LossFigures::Mean(const std::string& operation) const
 {
-    Precondition(!pauses.empty(), "the loss was simulated");
-    return *std::max_element(pauses.begin(), pauses.end());
+    RequestRecord request;
+    request.operation = operation;
+    return MeanOfRuns(
+        runs, MetricNamed(IsWrite(request) ? "degraded_write_mean_ms" : "degraded_read_mean_ms"));
 }
 
-double
-LossFigures::Mean() const
+std::optional<double>
+LossFigures::KubernetesOutage() const
 {
-    return MeanOf(means);
-}
-
-std::vector<double>
-Choice::Means() const
-{
-    Precondition(!leaders.empty(), "a leader was tried");
-    std::vector<double> means(leaders.front().means.size());
-    const auto all = Voters();
-    for (const auto& leader : leaders)
-    {
-        for (std::size_t i = 0; i < means.size(); ++i)
-        {
-            means[i] += leader.means[i] * leader.weight / all;
-        }
-    }
-    return means;
+    return MeanOfRuns(withKubernetes, MetricNamed("disrupted_s"));
 }
 
 double
@@ -91,7 +83,7 @@ Choice::Voters() const
 double
 Choice::Mean() const
 {
-    return leaders.empty() || !failure.empty() ? 0 : MeanOf(Means());
+    return failure.empty() ? MeanIn(runs, metric).value_or(Reading()).value : 0;
 }
 
 const LeaderFigures&
@@ -119,7 +111,7 @@ bool
 Choice::HasPauses() const
 {
     return std::none_of(losses.begin(), losses.end(), [](const auto& loss) {
-        return loss.takes.empty() && loss.pauses.empty();
+        return loss.takes.empty() && loss.runs.empty();
     });
 }
 
@@ -154,19 +146,25 @@ Rank(std::vector<Choice>& choices)
     });
 }
 
+Contrast
+ContrastWithBest(const Choice& choice, const Choice& best)
+{
+    return ContrastOf(best.runs, choice.runs, best.metric);
+}
+
 bool
 IsAsGood(const Choice& choice, const Choice& best)
 {
     return choice.failure.empty() && choice.Fatal() <= best.Fatal() &&
-           choice.Mean() <= (1 + AS_GOOD_WITHIN) * best.Mean();
+           ContrastWithBest(choice, best).tendency != Contrast::WORSE;
 }
 
 double
 GainOfMoving(const Choice& choice)
 {
-    const double fastest = choice.FastestLeader().Mean();
-    const double gain = choice.SlowestLeader().Mean() - fastest;
-    return gain < 0.01 * fastest ? 0 : gain;
+    const double fastest = choice.FastestLeader().mean;
+    const double gain = choice.SlowestLeader().mean - fastest;
+    return gain < choice.metric.least.share * fastest ? 0 : gain;
 }
 
 } // namespace etcdlab::study

@@ -2,7 +2,7 @@
 // The clusters to choose from, ranked by what they survive and then by latency.
 #pragma once
 
-#include "model/base/units.h"
+#include "analysis/study/metrics/verdict.h"
 
 #include <algorithm>
 #include <chrono>
@@ -15,19 +15,14 @@
 namespace etcdlab::study
 {
 
-/// Of the intervals by which choices are told apart.
-inline constexpr double ADVICE_CONFIDENCE = 0.95;
-
 /// The latency while one member leads.
 struct LeaderFigures
 {
-    std::string leader;        //!< the member's site, or its name if it has none
-    std::vector<double> means; //!< by replication, ms
-    double weight = 1;         //!< how many members stand there, any of which may be elected
-    std::string member = {};   //!< the one that stands for them
+    std::string leader;      //!< the member's site, or its name if it has none
+    double mean = 0;         //!< ms
+    double weight = 1;       //!< how many members stand there, any of which may be elected
+    std::string member = {}; //!< the one that stands for them
     std::map<std::string, double> from = {}; //!< by the API server's site; ms, by formula
-
-    double Mean() const; //!< ms
 };
 
 /// What the loss of a site does.
@@ -35,18 +30,21 @@ struct LossFigures
 {
     std::string site;
     /// What is gone with it, so that writes stop: "2 of 3 members", "all API servers". Empty: writes
-    /// go on, and the next two figures say how.
+    /// go on, and `runs` show how.
     std::string takes = {};
-    /// The longest time that an API server elsewhere had no write answered, by simulated loss.
-    std::vector<double> pauses = {};
-    std::vector<double> means = {};              //!< latency of the writes after that, ms
-    std::vector<LeaderFigures> leaders = {};     //!< those that may lead then, by formula
-    bool takesQuorum = false;                    //!< Whether too few members are left.
-    std::optional<Duration> stall = Duration{0}; //!< See StallAfterLoss.
+    Runs runs = {};           //!< A review's trials in which the site has the leader, if it can.
+    Runs withKubernetes = {}; //!< The same with a control plane whose leases the site holds.
+    std::vector<LeaderFigures> leaders = {}; //!< those that may lead then, by formula
+    bool takesQuorum = false;                //!< Whether too few members are left.
 
-    double Pause() const; //!< the mean of `pauses`
+    /// The longest outage of any API server elsewhere, in seconds: the mean over the runs.
+    double Pause() const;
+    /// The longest such outage in any run.
     double LongestPause() const;
-    double Mean() const; //!< ms
+    /// The mean latency after that, ms. @param operation whose kind counts: writes or reads
+    std::optional<double> Mean(const std::string& operation) const;
+    /// The mean time until the control plane works again, in seconds, if that was simulated.
+    std::optional<double> KubernetesOutage() const;
 };
 
 /// The heartbeat interval that etcd's tuning guide asks for: a round trip, in whole milliseconds, and at
@@ -101,12 +99,14 @@ struct Choice
     std::vector<SiteTrip> trips = {};
     std::optional<double> dollarsPerMillion = {}; //!< see PriceOfWrites
     std::size_t alternative = 0;                  //!< its place among those that were judged
+    MetricInfo metric = {};                       //!< The latency that decides.
+    /// The repetitions, as `compare` has them. Until it is simulated, one has the formula's value.
+    Runs runs = {};
+    bool triedKubernetes = false;
 
     /// How many members may lead.
     double Voters() const;
-    /// The mean over all members as leaders, by replication, ms.
-    std::vector<double> Means() const;
-    /// The mean of those; 0 if the choice failed.
+    /// Over the leaders and the repetitions, ms; 0 if the choice failed.
     double Mean() const;
     const LeaderFigures& FastestLeader() const;
     const LeaderFigures& SlowestLeader() const;
@@ -150,13 +150,13 @@ std::vector<std::size_t> Shortlist(const std::vector<Estimate>& estimates, std::
 /// Latencies count as they are shown, to 0.01 ms, so that mirrored choices keep their order.
 void Rank(std::vector<Choice>& choices);
 
-/// A choice that is slower by at most this share is a tie. The figure is our own convention.
-inline constexpr double AS_GOOD_WITHIN = 0.05;
+/// The one comparison of a choice's latency with that of the best one.
+Contrast ContrastWithBest(const Choice& choice, const Choice& best);
 
-/// Whether a choice survives as much as the best one, and is about as fast.
+/// Whether a choice survives as much as the best one, and is not slower by an amount that matters.
 bool IsAsGood(const Choice& choice, const Choice& best);
 
-/// What it costs that etcd moves the leader, ms; 0 if that is less than one in a hundred.
+/// What it costs that etcd moves the leader, ms; 0 if that is too little to matter.
 double GainOfMoving(const Choice& choice);
 
 } // namespace etcdlab::study

@@ -10,7 +10,6 @@
 #include "helper/scenario/round-trips.h"
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
-#include "model/base/progress-line.h"
 #include "model/workload/request-record.h"
 
 #include <algorithm>
@@ -38,7 +37,6 @@ constexpr Duration LOCAL = 3ms;
 Scenario
 WithWrites(Scenario scenario)
 {
-    scenario.UseFastestTransport();
     scenario.kubernetes.reset();
     scenario.prometheus.reset();
     scenario.faults.clear();
@@ -95,7 +93,7 @@ InOrder(Scenario scenario)
 }
 
 /**
- * Simulate what NextSteps asks for, with the fastest transport: clusters with every possible leader,
+ * Simulate what NextSteps asks for: clusters with every possible leader,
  * and with the loss of each site that they can survive. When a site with members is lost, one of them
  * leads. A terminal shows the progress.
  *
@@ -115,8 +113,7 @@ SimulateChoices(std::vector<Choice>& choices,
         std::vector<std::pair<std::size_t, ChoiceTrial>> tasks;
         for (const auto& [i, part] : steps)
         {
-            for (const auto& trial :
-                 BeginTrials(choices[i], part, alternatives[i].scenario, question))
+            for (const auto& trial : BeginTrials(choices[i], part, alternatives[i], question))
             {
                 tasks.emplace_back(i, trial);
             }
@@ -124,11 +121,7 @@ SimulateChoices(std::vector<Choice>& choices,
         RunBatch(
             tasks.size(),
             {.jobs = jobs, .title = "simulating"},
-            [&](std::size_t i) {
-                const auto& [choice, trial] = tasks[i];
-                return MetricsOfTrial(
-                    alternatives[choice].scenario, trial, question.operation, simulator);
-            },
+            [&](std::size_t i) { return SimulateTrial(tasks[i].second, simulator); },
             [&](std::size_t i, const TaskOutcome& run) {
                 TakeTrial(choices[tasks[i].first], tasks[i].second, run);
                 return true;
@@ -219,19 +212,12 @@ AdviseByFormula(AdviseOptions& options, const std::optional<RttMatrix>& matrix)
     return advice;
 }
 
-std::optional<EarlyAnswer>
+std::optional<Choice>
 AnswerByFormula(const Advice& advice)
 {
     auto choices = advice.choices;
     Rank(choices);
-    if (!choices.front().failure.empty())
-    {
-        return std::nullopt;
-    }
-    const auto hasChance = [](const auto& each) { return each.scenario.LeavesLatencyToChance(); };
-    return EarlyAnswer{choices.front(),
-                       choices.back().failure.empty() &&
-                           std::ranges::none_of(advice.finalists.clusters, hasChance)};
+    return choices.front().failure.empty() ? std::optional(choices.front()) : std::nullopt;
 }
 
 void
@@ -248,10 +234,12 @@ SimulateAdvice(Advice& advice, const AdviseOptions& options, const Simulator& si
     advice.scenario = advice.alternatives.read(advice.finalists.indices[best.alternative]).scenario;
     auto scenario = advice.scenario;
     scenario.leader = best.FastestLeader().member;
-    ProgressLine line("simulating");
-    line.Show("clients");
-    const auto troubles = options.question.all ? std::optional(options.proxyRestart) : std::nullopt;
-    advice.clients = SimulateClients(scenario, troubles, options.jobs, simulator);
+    if (options.comparesClients)
+    {
+        const auto troubles =
+            options.question.all ? std::optional(options.proxyRestart) : std::nullopt;
+        advice.clients = SimulateClients(scenario, troubles, options.jobs, simulator);
+    }
     advice.warning = MessageOrderWarning(scenario, simulator);
 }
 

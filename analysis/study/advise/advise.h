@@ -36,6 +36,7 @@ struct AdviseOptions : AdviceInput
 {
     Duration proxyRestart = PROXY_RESTART;
     std::size_t jobs = DefaultJobs();
+    bool comparesClients = true; //!< Whether to find Advice::clients.
 };
 
 /// The input's table of round-trip times, if it is one. @throws InputError
@@ -60,17 +61,8 @@ struct Advice
 /// @throws InputError
 Advice AdviseByFormula(AdviseOptions& options, const std::optional<RttMatrix>& matrix);
 
-/// The answer by formula.
-struct EarlyAnswer
-{
-    Choice best;
-    /// Whether the simulation will most likely agree: all choices have a formula, and none leaves its
-    /// latency to chance.
-    bool firm = false;
-};
-
-/// @param advice not yet simulated @return none if no choice has a formula
-std::optional<EarlyAnswer> AnswerByFormula(const Advice& advice);
+/// The best choice by formula. @param advice not yet simulated @return none if no choice has a formula
+std::optional<Choice> AnswerByFormula(const Advice& advice);
 
 void SimulateAdvice(Advice& advice, const AdviseOptions& options, const Simulator& simulator);
 

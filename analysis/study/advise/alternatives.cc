@@ -157,7 +157,7 @@ PriceOfWrites(const Scenario& scenario)
 {
     double sum = 0;
     double all = 0;
-    for (const auto& [leader, weight] : PossibleLeaders(scenario))
+    for (const auto& [leader, weight] : LeadersBySite(scenario))
     {
         sum += weight * PriceWithLeader(scenario, leader);
         all += weight;
@@ -249,7 +249,7 @@ CalculateLeader(LeaderFigures& leader,
     {
         throw std::invalid_argument("without " + lost + ": no API server reaches a member");
     }
-    leader.means = {sum / all};
+    leader.mean = sum / all;
 }
 
 /// @throws std::invalid_argument if there is no closed form
@@ -259,6 +259,8 @@ CalculateChoice(Choice& choice, const Alternative& alternative, const AdviceQues
     for (auto& leader : choice.leaders)
     {
         CalculateLeader(leader, alternative, question.operation, "");
+        choice.runs[0].byPath[choice.metric.path].value +=
+            leader.mean * leader.weight / choice.Voters();
     }
     for (auto& loss : choice.losses)
     {
@@ -291,7 +293,7 @@ UnsimulatedChoice(const Alternative& alternative)
     AddNodesBySite(choice, alternative, scenario.topology.members, &SiteFacts::members);
     AddNodesBySite(choice, alternative, scenario.ClientNodes(), &SiteFacts::apiServers);
     AddTripsOfSites(choice, scenario);
-    for (const auto& [member, weight] : PossibleLeaders(scenario))
+    for (const auto& [member, weight] : LeadersBySite(scenario))
     {
         choice.leaders.push_back({alternative.PlaceOf(member), {}, weight, member});
     }
@@ -299,8 +301,7 @@ UnsimulatedChoice(const Alternative& alternative)
     {
         choice.losses.push_back({.site = alternative.Called(site),
                                  .takes = TakenWith(scenario, site),
-                                 .takesQuorum = TakesQuorum(scenario, site),
-                                 .stall = StallAfterLoss(scenario, site)});
+                                 .takesQuorum = TakesQuorum(scenario, site)});
     }
     return choice;
 }
@@ -375,6 +376,8 @@ ChoicesByFormula(const std::vector<Alternative>& alternatives, const AdviceQuest
     {
         auto& choice = choices.emplace_back(UnsimulatedChoice(alternative));
         choice.alternative = choices.size() - 1;
+        choice.metric =
+            MetricAtPath("/latency_ms/" + question.operation + "/all/mean", question.operation);
         try
         {
             CalculateChoice(choice, alternative, question);

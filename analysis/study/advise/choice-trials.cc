@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/advise/choice-trials.h"
 
-#include "analysis/output/text.h"
-#include "analysis/results/length/ending-early.h"
-#include "analysis/results/phases.h"
-#include "analysis/study/review/failure-run.h"
+#include "analysis/study/leaders/every-leader.h"
+#include "analysis/study/review/review-plan.h"
+#include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
-#include "model/base/errors.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 
@@ -16,75 +15,121 @@ namespace etcdlab::study
 namespace
 {
 
-using namespace std::chrono_literals;
+/// The formula has no queues, so it seldom says too much. A choice within this share of the best may beat it.
+constexpr double NEAR_BEST = 0.1;
 
-/// Whether it may turn out as good as the best. The formula has no queues, so it seldom says too much.
 bool
 IsNear(const Choice& choice, const Choice& best)
 {
-    return choice.Fatal() <= best.Fatal() &&
-           choice.Mean() <= (1 + 2 * AS_GOOD_WITHIN) * best.Mean();
+    return choice.Fatal() <= best.Fatal() && choice.Mean() <= (1 + NEAR_BEST) * best.Mean();
 }
 
-/// What the API servers elsewhere see of a loss.
-nlohmann::ordered_json
-MetricsOfLoss(Scenario scenario,
-              const ChoiceTrial& trial,
-              const std::string& operation,
-              const Simulator& simulator)
+/// With the sites that it was written with.
+Scenario
+WrittenScenario(const Alternative& alternative)
 {
-    scenario.workload.type = {"mix", {{operation, 1.0}, {"put", 0.0}}}; // the first "put" counts
-    scenario.workload.rate = WorkloadConfig::RATE_UNDER_FAULTS;
-    scenario.workload.warmup = 0;
-    scenario.faults = {
-        {FailureTime(scenario), PolicyConfig("site-loss", {{"target", trial.lostSite}})}};
-    const auto run =
-        RunUntilSettled(scenario, scenario.LeavesLatencyToChance() ? 10s : 0s, simulator.run)
-            .summary;
-    // Without keepalives, no API server may recover fully.
-    const auto* latency = PhaseLatency(run, DEGRADED_PHASE, PHASE_ALL);
-    latency = latency != nullptr ? latency : PhaseLatency(run, OUTAGE_PHASE, PHASE_ALL);
-    return {
-        {"mean_ms",
-         latency != nullptr ? latency->mean
-                            : throw RunError("no request succeeded after the loss")},
-        {"pause_s", ReadingsOf(run).byPath[MetricNamed("longest_outage_ms").path].value / 1000}};
+    auto scenario = alternative.scenario;
+    scenario.topology.sites = alternative.ownSites.value_or(scenario.topology.sites);
+    return scenario;
 }
 
 std::vector<ChoiceTrial>
-BeginLeaderTrials(Choice& choice, const Scenario& scenario, const AdviceQuestion& question)
+BeginLeaderTrials(Choice& choice, const Alternative& alternative, const AdviceQuestion& question)
 {
-    const auto seeds = scenario.LeavesLatencyToChance() ? question.replications : 1;
     choice.simulated = true;
     choice.failure.clear();
+    choice.runs.clear();
     std::vector<ChoiceTrial> trials;
-    for (std::size_t i = 0; i < choice.leaders.size(); ++i)
+    for (std::size_t r = 0; r < question.replications; ++r)
     {
-        choice.leaders[i].means.assign(question.replications, 0);
-        for (std::size_t r = 0; r < seeds; ++r)
+        trials.push_back({.scenario = WrittenScenario(alternative)});
+        trials.back().scenario.seed += r;
+    }
+    return trials;
+}
+
+/// Those of a review in which the lost site has the leader. If it has no member, any leader will do.
+std::vector<ChoiceTrial>
+BeginLossTrials(const Choice& choice, AdviceStep::Part part, const Alternative& alternative)
+{
+    const bool hasKubernetes = part == AdviceStep::Part::KUBERNETES;
+    const auto kind = alternative.ownSites ? FailureKind::NODE_LOSS : FailureKind::SITE_LOSS;
+    const ScenarioReader read =
+        [text = EffectiveScenario(WrittenScenario(alternative))](const auto& settings) {
+            return ReadScenarioText(text, "advice", settings);
+        };
+    std::vector<std::string> settings = {"objectives=null"};
+    if (hasKubernetes)
+    {
+        settings.insert(settings.end(), {"workload=null", "until=null", "kubernetes.nodes=0"});
+    }
+    const std::size_t seeds = hasKubernetes ? 1 : LOSSES_SIMULATED;
+    const auto layout =
+        PlanReview({{alternative.name, read, settings}}, {.replications = seeds, .only = kind})
+            .layouts.front();
+    std::vector<ChoiceTrial> trials;
+    const auto sites = SitesOf(alternative.scenario);
+    for (std::size_t loss = 0; loss < sites.size(); ++loss)
+    {
+        const auto& node = alternative.scenario.topology.sites.at(sites[loss]).front();
+        for (const auto& each : layout.cases[kind])
         {
-            trials.push_back({i, choice.leaders[i].member, r});
+            if (!choice.losses[loss].takes.empty() ||
+                !Contains(layout.failures.All()[each.failures[0]].nodes, node))
+            {
+                continue;
+            }
+            // A trial may stand for a symmetric one, so its own failure counts.
+            const auto losesLeader = [&layout](std::size_t i) {
+                const auto& trial = layout.trials[i];
+                return Contains(layout.failures.All()[trial.failures[0]].nodes, trial.leader);
+            };
+            auto chosen = each.trials;
+            std::ranges::stable_sort(chosen, std::greater(), losesLeader);
+            chosen.resize(seeds);
+            for (const auto i : chosen)
+            {
+                trials.push_back(
+                    {part, read(layout.trials[i].settings), loss, layout.trials[i].window});
+            }
         }
     }
     return trials;
 }
 
-std::vector<ChoiceTrial>
-BeginLossTrials(Choice& choice, const Scenario& scenario)
+/// Whether real API servers could be its clients.
+bool
+SuitsKubernetes(const Scenario& scenario)
 {
-    std::vector<ChoiceTrial> trials;
-    const auto sites = SitesOf(scenario);
-    for (std::size_t i = 0; i < sites.size(); ++i)
+    return scenario.client.balancer.name == "round-robin" && scenario.Endpoints() != "proxy";
+}
+
+void
+TakeRepetition(Choice& choice, const Summary& summary)
+{
+    choice.runs.emplace(choice.runs.size(), ReadingsOf(summary, {choice.metric}));
+    if (!MeanIn(choice.runs, choice.metric))
     {
-        auto& loss = choice.losses[i];
-        loss.means.assign(loss.takes.empty() ? LOSSES_SIMULATED : 0, 0);
-        loss.pauses = loss.means;
-        for (std::size_t r = 0; r < loss.means.size(); ++r)
+        choice.failure =
+            fmt::format("no {0} succeeded; if the workload has none, add --set workload.{0}=1",
+                        choice.metric.name);
+        return;
+    }
+    const auto byLeader = RunsByLeader(choice.runs);
+    for (auto& site : choice.leaders)
+    {
+        std::string simulated; // Empty if one leader stands for all.
+        for (const auto& each : summary.facts.leaders)
         {
-            trials.push_back({i, LeaderAt(scenario, sites[i]), r, sites[i]});
+            simulated = each.leader == site.member || Contains(each.equivalent, site.member)
+                            ? each.leader
+                            : simulated;
+        }
+        if (byLeader.contains(simulated))
+        {
+            site.mean = MeanIn(byLeader.at(simulated), choice.metric).value_or(Reading()).value;
         }
     }
-    return trials;
 }
 
 } // namespace
@@ -108,6 +153,11 @@ NextSteps(std::vector<Choice> choices, const AdviceQuestion& question)
         {
             losses.push_back({choice.alternative, AdviceStep::Part::LOSSES});
         }
+        else if ((rank == 0 || question.all || Contains(question.also, choice.name)) && !failed &&
+                 !choice.triedKubernetes)
+        {
+            losses.push_back({choice.alternative, AdviceStep::Part::KUBERNETES});
+        }
     }
     return leaders.empty() ? losses : leaders;
 }
@@ -115,63 +165,55 @@ NextSteps(std::vector<Choice> choices, const AdviceQuestion& question)
 std::vector<ChoiceTrial>
 BeginTrials(Choice& choice,
             AdviceStep::Part part,
-            const Scenario& scenario,
+            const Alternative& alternative,
             const AdviceQuestion& question)
 {
-    return part == AdviceStep::Part::LEADERS ? BeginLeaderTrials(choice, scenario, question)
-                                             : BeginLossTrials(choice, scenario);
+    if (part == AdviceStep::Part::LEADERS)
+    {
+        return BeginLeaderTrials(choice, alternative, question);
+    }
+    if (part == AdviceStep::Part::KUBERNETES)
+    {
+        choice.triedKubernetes = true;
+        if (!SuitsKubernetes(alternative.scenario))
+        {
+            return {};
+        }
+    }
+    return BeginLossTrials(choice, part, alternative);
 }
 
 nlohmann::ordered_json
-MetricsOfTrial(Scenario scenario,
-               const ChoiceTrial& trial,
-               const std::string& operation,
-               const Simulator& simulator)
+SimulateTrial(const ChoiceTrial& trial, const Simulator& simulator)
 {
-    scenario.UseFastestTransport();
-    scenario.seed += trial.replication;
-    scenario.leader = trial.leader;
-    if (!trial.lostSite.empty())
-    {
-        return MetricsOfLoss(scenario, trial, operation, simulator);
-    }
-    const auto summary = MakeSummary(simulator.run(EndingEarly(scenario)));
-    const auto found = summary.latency.find(operation);
-    if (found == summary.latency.end())
-    {
-        throw RunError(
-            fmt::format("no {} succeeded; if the workload has none, add --set workload.{}=1",
-                        operation,
-                        operation));
-    }
-    return {{"mean_ms", found->second.at(ALL_MEMBERS).mean}};
+    return SummaryJson(trial.part == AdviceStep::Part::LEADERS
+                           ? MakeSummary(RunEveryLeader(trial.scenario, simulator.run).front())
+                           : RunUntilSettled(trial.scenario, trial.window, simulator.run).summary);
 }
 
 void
 TakeTrial(Choice& choice, const ChoiceTrial& trial, const TaskOutcome& run)
 {
-    const auto& site = trial.lostSite;
+    const bool isHealthy = trial.part == AdviceStep::Part::LEADERS;
     if (!run.IsOk())
     {
         choice.violated = choice.violated || run.status == RunStatus::VIOLATED;
         if (choice.failure.empty())
         {
-            choice.failure = (site.empty() ? "" : "without " + site + ": ") + run.Failure();
+            choice.failure = (isHealthy ? "" : "without " + choice.losses[trial.loss].site + ": ") +
+                             run.Failure();
         }
+        return;
     }
-    else if (site.empty())
+    const auto summary = ParseSummary(EncodeJson(run.value), choice.name);
+    if (isHealthy)
     {
-        // It stands for later seeds, too: where nothing is left to chance, they are not simulated.
-        auto& means = choice.leaders[trial.index].means;
-        std::fill(means.begin() + static_cast<std::ptrdiff_t>(trial.replication),
-                  means.end(),
-                  run.value["mean_ms"].get<double>());
+        TakeRepetition(choice, summary);
+        return;
     }
-    else
-    {
-        choice.losses[trial.index].pauses[trial.replication] = run.value["pause_s"];
-        choice.losses[trial.index].means[trial.replication] = run.value["mean_ms"];
-    }
+    auto& loss = choice.losses[trial.loss];
+    auto& runs = trial.part == AdviceStep::Part::LOSSES ? loss.runs : loss.withKubernetes;
+    runs.emplace(runs.size(), ReadingsOf(summary));
 }
 
 } // namespace etcdlab::study

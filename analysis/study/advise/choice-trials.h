@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Which simulations an advice needs, and what each measures. The web app runs them, too.
+// Which simulations an advice needs: the repetitions of `compare` for latency, and the trials of `review` for
+// losses. The web app runs them, too.
 #pragma once
 
 #include "analysis/study/advise/advice.h"
@@ -19,7 +20,8 @@ struct AdviceStep
     enum class Part
     {
         LEADERS,
-        LOSSES
+        LOSSES,
+        KUBERNETES //!< The losses with a control plane.
     };
 
     std::size_t choice = 0;
@@ -31,33 +33,30 @@ struct AdviceStep
  * What to simulate next, best first. Ask again when it is done, until nothing is left.
  *
  * Latencies come first: those of the best three, of choices without a formula, and of all that the
- * formula puts near the best. Then the losses of the best three. The question may ask for more.
+ * formula puts near the best. Then the losses of the best three, and those of the best one with
+ * Kubernetes. The question may ask for more.
  *
  * @param choices each at its place Choice::alternative
  */
 std::vector<AdviceStep> NextSteps(std::vector<Choice> choices, const AdviceQuestion& question);
 
-/// One simulation of a cluster.
+/// One repetition of a cluster, or one run with a loss.
 struct ChoiceTrial
 {
-    std::size_t index = 0; //!< in Choice::losses if a site is lost, else in Choice::leaders
-    std::string leader;    //!< who leads at first
-    std::size_t replication = 0;
-    std::string lostSite = {}; //!< loses its power for good; empty: none
+    AdviceStep::Part part = AdviceStep::Part::LEADERS;
+    Scenario scenario;
+    std::size_t loss = 0; //!< An index in Choice::losses, unless the part is LEADERS.
+    Duration window{0};   //!< See RunUntilSettled.
 };
 
 /// The simulations of a part of a choice. It loses the figures that they will replace.
 std::vector<ChoiceTrial> BeginTrials(Choice& choice,
                                      AdviceStep::Part part,
-                                     const Scenario& scenario,
+                                     const Alternative& alternative,
                                      const AdviceQuestion& question);
 
-/// Simulate, with the fastest transport.
-/// @return {"mean_ms"}, after a loss also {"pause_s"}, as in LossFigures
-nlohmann::ordered_json MetricsOfTrial(Scenario scenario,
-                                      const ChoiceTrial& trial,
-                                      const std::string& operation,
-                                      const Simulator& simulator);
+/// @return its summary
+nlohmann::ordered_json SimulateTrial(const ChoiceTrial& trial, const Simulator& simulator);
 
 /// Give a choice the figures of a simulation, or its failure. Call it in the order of BeginTrials.
 void TakeTrial(Choice& choice, const ChoiceTrial& trial, const TaskOutcome& run);

@@ -94,32 +94,14 @@ TakenWith(const Scenario& scenario, const std::string& site)
     return taken;
 }
 
-std::optional<Duration>
-StallAfterLoss(const Scenario& scenario, const std::string& site)
-{
-    if (scenario.Endpoints() == "local")
-    {
-        return Duration{0};
-    }
-    const auto& client = scenario.client;
-    if (scenario.Endpoints() != "all" || client.balancer.name != "round-robin" ||
-        client.KeepaliveTime() == Duration{0})
-    {
-        return std::nullopt;
-    }
-    const auto& members = scenario.topology.members;
-    const bool hasMember = CountOutside(scenario, members, site) < members.size();
-    return hasMember ? client.keepaliveTimeout : Duration{0};
-}
-
-std::vector<PossibleLeader>
-PossibleLeaders(const Scenario& scenario)
+std::vector<SiteLeader>
+LeadersBySite(const Scenario& scenario)
 {
     if (!scenario.leader.empty())
     {
         return {{scenario.leader}};
     }
-    std::vector<PossibleLeader> leaders;
+    std::vector<SiteLeader> leaders;
     std::map<std::string, std::size_t> indices; // by site
     for (const auto& member : scenario.topology.members)
     {
@@ -135,16 +117,6 @@ PossibleLeaders(const Scenario& scenario)
         }
     }
     return leaders;
-}
-
-std::string
-LeaderAt(const Scenario& scenario, const std::string& site)
-{
-    const auto& members = scenario.topology.members;
-    const auto there = std::find_if(members.begin(), members.end(), [&](const auto& member) {
-        return scenario.topology.SiteOf(member) == site;
-    });
-    return there == members.end() ? PossibleLeaders(scenario).front().member : *there;
 }
 
 TimerFacts
@@ -173,7 +145,7 @@ EstimateOf(const Scenario& scenario, const std::string& operation)
     {
         double sum = 0;
         double all = 0;
-        for (const auto& [leader, weight] : PossibleLeaders(scenario))
+        for (const auto& [leader, weight] : LeadersBySite(scenario))
         {
             const auto form =
                 MakeScenarioForm(scenario, {.leader = leader, .operation = operation});

@@ -41,12 +41,8 @@ bool TakesQuorum(const Scenario& scenario, const std::string& site);
 /// Empty: writes go on.
 std::string TakenWith(const Scenario& scenario, const std::string& site);
 
-/// How long API servers elsewhere keep sending requests to a lost site's members. With round robin,
-/// that is gRPC's keepalive timeout (TCP_USER_TIMEOUT). Empty for clients that Kubernetes lacks.
-std::optional<Duration> StallAfterLoss(const Scenario& scenario, const std::string& site);
-
 /// A member that may lead, and how many members its site has.
-struct PossibleLeader
+struct SiteLeader
 {
     std::string member;
     double weight = 1;
@@ -54,10 +50,7 @@ struct PossibleLeader
 
 /// One member for each site that has some: links tell no more of them apart. Only the scenario's
 /// leader, if it has one.
-std::vector<PossibleLeader> PossibleLeaders(const Scenario& scenario);
-
-/// A member at a site. If there is none, any that may lead.
-std::string LeaderAt(const Scenario& scenario, const std::string& site);
+std::vector<SiteLeader> LeadersBySite(const Scenario& scenario);
 
 TimerFacts TimersOf(const Scenario& scenario);
 

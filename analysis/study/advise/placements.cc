@@ -249,9 +249,7 @@ ScenarioOf(const RttMatrix& matrix,
                                                {"sites", inSites}}},
                                              {"links", links},
                                              {"member",
-                                              {{"disk", "ideal"},
-                                               {"cpu", "ideal"}, // the links decide between sites
-                                               {"heartbeat_interval", Format(heartbeat)},
+                                              {{"heartbeat_interval", Format(heartbeat)},
                                                {"election_timeout", Format(10 * heartbeat)}}}});
 }
 

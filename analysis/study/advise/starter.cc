@@ -26,17 +26,15 @@ const std::vector<std::string> EXAMPLE_RTTS = {"fra-lon=15ms", "fra-nyc=85ms", "
 constexpr std::size_t MOST_SITES_UNASKED = 5;
 
 const std::map<std::string, std::string> KEY_COMMENTS = {
-    {"defaults", "Keys that you leave out have the defaults of this release."},
     {"topology",
      "The nodes. With type stacked, each runs an etcd member and an API server that uses it."},
     {"links",
      "The round-trip time (RTT) of each link, as ping shows it. A link also takes loss, jitter and "
      "rate."},
     {"default_link", "The link between any two nodes that have none of their own."},
-    {"leader", "The first leader. Without this key, the members elect one."},
+    {"leader", "The first leader. Without this key, each member is simulated as the leader."},
     {"member",
      "The settings of every etcd member. See `etcdlab list disks` and `etcdlab list cpus`."},
-    {"transport", "message is fast. tcp simulates every packet, and takes about 30 times as long."},
     {"workload", "The load of each API server."},
     {"faults", "See `etcdlab list faults`."}};
 
@@ -164,7 +162,7 @@ StarterOfSites(const RttMatrix& matrix, const StarterOptions& options)
 {
     const auto chosen = ChosenSites(matrix, options);
     const auto name = [&matrix](std::size_t site) { return NodeNameOfSite(matrix.sites[site]); };
-    nlohmann::ordered_json scenario = {{"defaults", CURRENT_DEFAULTS}};
+    nlohmann::ordered_json scenario;
     scenario["topology"]["type"] = "stacked";
     Duration longest{0};
     for (auto a = chosen.begin(); a != chosen.end(); ++a)
@@ -192,7 +190,6 @@ StarterOfSites(const RttMatrix& matrix, const StarterOptions& options)
         scenario["member"]["heartbeat_interval"] = Format(heartbeat);
         scenario["member"]["election_timeout"] = Format(10 * heartbeat);
     }
-    scenario["transport"] = "message";
     return scenario;
 }
 

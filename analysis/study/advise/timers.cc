@@ -202,7 +202,7 @@ class TimerTasks
     double SecondsWithoutLeader(const TimerChoice& choice, std::size_t trial) const
     {
         auto scenario = m_scenario;
-        scenario.UseFastestTransport();
+        scenario.transport = scenario.FirstTransport();
         scenario.leader = m_leaders[trial % m_leaders.size()];
         SetTimers(scenario, choice.heartbeat, choice.election);
         try
@@ -298,7 +298,7 @@ KnownFsyncsOf(const Scenario& scenario)
 MeanInterval
 TimerChoice::FailoverTime() const
 {
-    return IntervalOfMean(leaderless, ADVICE_CONFIDENCE);
+    return IntervalOfMean(leaderless, CONFIDENCE_LEVEL);
 }
 
 bool

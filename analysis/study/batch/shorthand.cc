@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "helper/scenario/control-plane.h"
+#include "helper/scenario/dependent-defaults.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
@@ -136,20 +137,13 @@ FaultJson(const std::string& text)
     return fault;
 }
 
-/// The scenario before all options are applied. Its rate may still come from --rate or --fault.
-Scenario
-ReadUnfinished(const ScenarioReader& read, SettingList settings)
-{
-    return ReadAddingRate(read, settings);
-}
-
 class ShorthandExpander
 {
   public:
     ShorthandExpander(const ScenarioReader& read, SettingList settings)
         : m_read(read),
           m_settings(std::move(settings)),
-          m_scenario(ReadUnfinished(read, m_settings))
+          m_scenario(read(m_settings))
     {
     }
 
@@ -193,7 +187,7 @@ class ShorthandExpander
         m_settings.insert(m_settings.end(), more.begin(), more.end());
         try
         {
-            m_scenario = ReadUnfinished(m_read, m_settings);
+            m_scenario = m_read(m_settings);
         }
         catch (const InputError& error)
         {
@@ -322,7 +316,6 @@ WholeFaults(const SettingList& items)
     return faults;
 }
 
-/// The variant without a fault gets the load of those with one.
 SettingList
 WithVariedFault(const ScenarioReader& read,
                 const Variant& variant,
@@ -338,22 +331,18 @@ WithVariedFault(const ScenarioReader& read,
         variant.fault != NO_FAULT
             ? variant.fault
             : *std::ranges::find_if(faults, [](const auto& fault) { return fault != NO_FAULT; }));
-    if (const auto scenario = read(settings); WhyLoadIsFixed(scenario).empty())
+    if (const auto scenario = read(settings);
+        scenario.kubernetes && faults.size() - faults.count(NO_FAULT) == 1)
     {
-        // A run without faults has other defaults.
-        const auto& load = scenario.workload;
-        settings.push_back("workload.rate=" + FormatNumber(load.rate, "/s"));
-        settings.push_back(fmt::format("workload.staggered={}", load.staggered));
-    }
-    else if (scenario.kubernetes && faults.size() - faults.count(NO_FAULT) == 1)
-    {
-        // Each fault has the leases on the node that it affects. So does the run that it is compared with.
-        settings.push_back("kubernetes.leader_election.holder=" +
-                           ControlPlaneNodes(scenario, scenario.leader).front());
+        // The leases are on the node that the fault affects, also in the run that it is compared with.
+        if (const auto holder = StatedLeaseHolder(scenario, ""); !holder.empty())
+        {
+            settings.push_back("kubernetes.leader_election.holder=" + holder);
+        }
     }
     std::erase_if(settings,
                   [](const std::string& setting) { return setting.starts_with("faults="); });
-    const auto own = EffectiveScenario(ReadUnfinished(read, with(variant.fault)));
+    const auto own = EffectiveScenario(read(with(variant.fault)));
     settings.push_back("faults=" + EncodeJson(DecodeOrderedJson(own).at("faults")));
     return settings;
 }
@@ -425,32 +414,22 @@ ReaderOf(const std::string& file)
     return [file](const SettingList& settings) { return ReadScenarioFile(file, settings); };
 }
 
-Scenario
-ReadAddingRate(const ScenarioReader& read, SettingList& settings)
-{
-    try
-    {
-        return read(settings);
-    }
-    catch (const InputError& error)
-    {
-        if (!Contains({"/workload/arrivals", "/workload/burst"}, error.Pointer()))
-        {
-            throw;
-        }
-    }
-    settings.insert(settings.end(),
-                    {"workload.concurrency=1",
-                     fmt::format("workload.rate={}/s", WorkloadConfig::RATE_UNDER_FAULTS)});
-    return read(settings);
-}
-
 SettingList
 WithShorthand(const ScenarioReader& read, SettingList settings, const Shorthand& shorthand)
 {
     return shorthand == Shorthand()
                ? settings
                : ShorthandExpander(read, std::move(settings)).Expand(shorthand);
+}
+
+SettingList
+OpenLoopSettings(const Scenario& scenario)
+{
+    if (scenario.workload.rate > 0 || !WhyLoadIsFixed(scenario).empty())
+    {
+        return {};
+    }
+    return {"workload.concurrency=1", "workload.rate=" + FormatNumber(DefaultRate(scenario), "/s")};
 }
 
 std::string
@@ -479,7 +458,7 @@ VariantsOf(const ScenarioReader& read,
     {
         variants = Multiplied(variants, each);
     }
-    const auto base = vary.empty() ? Scenario() : ReadUnfinished(read, settings);
+    const auto base = vary.empty() ? Scenario() : read(settings);
     std::map<std::string, std::string> seen; // the variants, by their effective scenarios
     std::set<std::string> faults;
     std::ranges::transform(variants, std::inserter(faults, faults.end()), &Variant::fault);
@@ -491,7 +470,7 @@ VariantsOf(const ScenarioReader& read,
             Scenario varied;
             try
             {
-                varied = ReadUnfinished(read, variant.settings);
+                varied = read(variant.settings);
             }
             catch (const InputError& error)
             {

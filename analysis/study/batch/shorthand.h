@@ -31,14 +31,15 @@ using ScenarioReader = std::function<Scenario(const std::vector<std::string>& se
 /// For a file or a built-in name. A pipe is read only once.
 ScenarioReader ReaderOf(const std::string& file);
 
-/// Reads the scenario. If its arrivals or bursts lack a rate, the default under faults is added to the settings.
-Scenario ReadAddingRate(const ScenarioReader& read, std::vector<std::string>& settings);
-
 /// The settings, followed by those that the shorthand means for this scenario.
 /// @throws InputError that names the option, also if it cannot apply to the scenario
 std::vector<std::string> WithShorthand(const ScenarioReader& read,
                                        std::vector<std::string> settings,
                                        const Shorthand& shorthand);
+
+/// The settings that give a closed loop the default load. A closed loop stops sending while its requests hang, so it
+/// would hide what faults do to clients.
+std::vector<std::string> OpenLoopSettings(const Scenario& scenario);
 
 /// The setting that replaces a scenario's faults by these, which are written as for --fault.
 std::string FaultsSetting(const std::vector<std::string>& faults);

@@ -5,6 +5,8 @@
 #include "analysis/results/length/loss-limit.h"
 #include "analysis/results/length/overload.h"
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/warnings/warnings.h"
+#include "analysis/study/leaders/every-leader.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -54,8 +56,7 @@ class Search
                      .apiServers = scenario.ClientNodes().size(),
                      .target = target,
                      .freeOfCharge = scenario.FreeOfCharge(),
-                     .leaderIsElected = scenario.leader.empty() && !scenario.leaderPolicy &&
-                                        scenario.topology.members.size() > 1}
+                     .transport = scenario.transport}
     {
         m_scenario.until.reset();
         m_scenario.workload.count = WorkloadConfig().count;
@@ -133,15 +134,11 @@ class Search
                         .sustained = error.empty() && !isOverloaded,
                         .settled = HasSettled(MeasuredRequests(result.requests)),
                         .leader = facts.leader,
+                        .needsPackets = NeedsPackets(facts) || starves,
                         .warnings = facts.warnings,
                         .seconds = static_cast<double>(result.requests.size()) / rate,
                         .isLong = m_capacity.limit.has_value(),
                         .error = isOverloaded ? "" : error};
-        const auto intervals = facts.intervals.value_or(Intervals{});
-        for (const auto& [operation, bounds] : intervals.latency)
-        {
-            point.highestP99 = std::max(point.highestP99, bounds.p99.high);
-        }
         point.meetsTarget =
             point.sustained &&
             (!m_capacity.target || point.latency.p99 <= Milliseconds(*m_capacity.target));
@@ -198,6 +195,28 @@ class Search
     Capacity m_capacity;
 };
 
+Capacity
+SearchWithEveryLeader(Scenario scenario, std::optional<Duration> target, const Simulator& simulator)
+{
+    const auto rateOf = [](const Capacity& each) { return each.best ? each.best->offered : 0; };
+    const auto leaders = PossibleLeaders(scenario);
+    std::vector<Capacity> all;
+    std::vector<std::pair<double, std::string>> byLeader;
+    for (const auto& each : leaders)
+    {
+        scenario.leader = each.leader;
+        byLeader.emplace_back(rateOf(all.emplace_back(Search(scenario, target, simulator).Run())),
+                              each.leader);
+    }
+    auto lowest = std::ranges::min(all, {}, rateOf);
+    if (leaders.size() > 1)
+    {
+        std::ranges::stable_sort(byLeader, {}, [](const auto& each) { return each.first; });
+        lowest.byLeader = byLeader;
+    }
+    return lowest;
+}
+
 } // namespace
 
 Capacity
@@ -220,7 +239,17 @@ FindCapacity(const Scenario& scenario,
                     ? "a request trace"
                     : "faults (--set faults=null removes them)"));
     }
-    return Search(scenario, target, simulator).Run();
+    auto chosen = scenario;
+    chosen.transport = scenario.FirstTransport();
+    auto capacity = SearchWithEveryLeader(chosen, target, simulator);
+    // Beyond the capacity, any cluster is congested.
+    if (scenario.transport == Scenario::AUTO_TRANSPORT &&
+        capacity.best.value_or(capacity.curve.front()).needsPackets)
+    {
+        chosen.transport = "tcp";
+        capacity = SearchWithEveryLeader(chosen, target, simulator);
+    }
+    return capacity;
 }
 
 } // namespace etcdlab::study

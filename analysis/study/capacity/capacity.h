@@ -17,12 +17,12 @@ struct LoadPoint
     double offered = 0;             //!< Requests per second, of all API servers together.
     double throughput = 0;          //!< Likewise.
     LatencyStatistics latency = {}; //!< Of all successful requests.
-    double highestP99 = 0;          //!< The upper end of the 95 % interval of p99, in ms.
     bool sustained = false;         //!< No request failed, and no backlog grew.
     bool meetsTarget = false;       //!< It is sustained, and its p99 is within any target.
     bool settled = true;            //!< Its latency was about the same throughout the run.
     Utilization busiest = {};
     std::string leader = {};
+    bool needsPackets = false;          //!< See NeedsPackets.
     std::vector<Warning> warnings = {}; //!< Of its run.
     double seconds = 0;                 //!< How long its load lasted, with the warm-up.
     bool isLong = false;                //!< Whether its run was long enough to confirm a capacity.
@@ -47,7 +47,9 @@ struct Capacity
     bool confirmed = false;                     //!< Whether `best` held in a long run.
     Utilization bottleneck = {};                //!< At `limit`, or at `best` without one.
     std::vector<std::string> freeOfCharge = {}; //!< See RunFacts.
-    bool leaderIsElected = false; //!< The scenario names none, and has several members.
+    std::string transport = {};                 //!< Of all runs.
+    /// If several leaders were tried: the rate with each, beginning with this one, which is the lowest.
+    std::vector<std::pair<double, std::string>> byLeader = {};
 };
 
 /// The search ends when the two rates that bound the capacity differ by less than this share.
@@ -55,6 +57,8 @@ inline constexpr double CAPACITY_WITHIN = 0.06;
 
 /**
  * Simulate the scenario's requests at rising rates, and narrow down where it stops keeping up.
+ *
+ * It searches with each possible leader, and returns the lowest capacity.
  *
  * @param label of the scenario, for messages
  * @throws InputError if it has faults, a Kubernetes cluster or logged requests

@@ -3,7 +3,7 @@
 #include "analysis/closed-form/explain.h"
 #include "analysis/output/text.h"
 #include "analysis/study/change/rules.h"
-#include "helper/scenario/migrate/older-defaults.h"
+#include "helper/scenario/dependent-defaults.h"
 #include "model/base/contains.h"
 
 #include <algorithm>
@@ -71,22 +71,16 @@ StartOfFault(const Scenario& scenario, const FaultConfig& fault)
     return {fault.at - warmup, workload.rate > 0 || workload.warmup == 0};
 }
 
-/// The default load depends on faults and on workload.count, but a new fault must not change the past.
+/// A count without a rate would turn the default load into a closed loop.
 void
 KeepLoad(nlohmann::json& written, const Scenario& scenario)
 {
     const auto& workload = scenario.workload;
-    if (scenario.kubernetes || workload.type.name == "replay" || !HasDefaultLoad(written))
+    if (workload.rate == 0 || !HasDefaultLoad(written))
     {
-        return;
-    }
-    if (workload.rate == 0)
-    {
-        written["workload"]["concurrency"] = workload.concurrency;
         return;
     }
     written["workload"]["rate"] = FormatNumber(workload.rate, "/s");
-    written["workload"]["staggered"] = workload.staggered;
 }
 
 /// Make the run long enough to show what follows a moment. It never becomes shorter, and what

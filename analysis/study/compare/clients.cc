@@ -4,6 +4,8 @@
 #include "analysis/closed-form/scenario-form.h"
 #include "analysis/stored/own-program.h"
 #include "analysis/study/batch/batch.h"
+#include "analysis/study/leaders/every-leader.h"
+#include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 #include "model/base/json-text.h"
 
@@ -25,12 +27,13 @@ BestLeader(const Scenario& scenario)
     const auto mean = [&](const std::string& leader) {
         return MakeScenarioForm(scenario, {.leader = leader}).MeanMilliseconds("put");
     };
+    const double same = MetricNamed("write_mean_ms").least.share;
     try
     {
         auto best = scenario.leader;
         for (const auto& member : scenario.topology.members)
         {
-            best = mean(member) < mean(best) * (1 - SAME_LATENCY) ? member : best;
+            best = mean(member) < mean(best) * (1 - same) ? member : best;
         }
         return best;
     }
@@ -40,121 +43,82 @@ BestLeader(const Scenario& scenario)
     }
 }
 
-/// Clients of a leader-aware balancer have looked for the leader by then.
-constexpr Duration SETTLED = 5s;
-constexpr double RATE = 10; // requests per second
-/// How long requests go on after a trouble is over.
-constexpr Duration RECOVERY = 10s;
+/// As in the manual's examples of `run`.
+constexpr Duration FAULT_TIME = 10s;
 
-/// A simulation, and where its figures go.
+/// One repetition, and where it belongs.
 struct ClientTask
 {
     std::size_t way = 0;
     Scenario scenario;
-    std::function<void(ClientFigures&, const nlohmann::ordered_json&)> take;
+    Runs ClientFigures::*fault = nullptr; //!< nullptr for the healthy cluster.
 };
 
-/// A member that does not lead; empty if there is none.
-std::string
-FollowerOf(const Scenario& scenario)
-{
-    const auto& members = scenario.topology.members;
-    const auto found = std::find_if(
-        members.begin(), members.end(), [&](const auto& each) { return each != scenario.leader; });
-    return found == members.end() ? "" : *found;
-}
-
-/// The scenario with a rate, and without the time in which clients have yet to find the leader.
-Scenario
-AtWork(Scenario scenario)
-{
-    scenario.UseFastestTransport();
-    scenario.automatic.reset(); // only means are compared
-    auto& load = scenario.workload;
-    load.rate = load.rate > 0 ? load.rate : RATE;
-    load.warmup = static_cast<std::uint64_t>(load.rate * ToSeconds(SETTLED));
-    return scenario;
-}
-
-/// The same with puts alone, and a fault that strikes with the first of them.
-Scenario
-InTrouble(const Scenario& scenario, PolicyConfig fault)
-{
-    auto troubled = scenario;
-    auto& load = troubled.workload;
-    load.type = "mix";
-    load.rate = TROUBLED_RATE;
-    load.duration = {};
-    load.count = static_cast<std::uint64_t>(load.rate * ToSeconds(TROUBLE_LASTS + RECOVERY));
-    troubled = AtWork(troubled);
-    troubled.faults = {{0s, std::move(fault)}};
-    return troubled;
-}
-
-/// The share of bad requests among those of the first minute after the warm-up.
-double
-ShareLate(const std::vector<RequestRecord>& requests, Duration deadline)
-{
-    const auto first = std::find_if(
-        requests.begin(), requests.end(), [](const auto& each) { return !each.warmup; });
-    double all = 0;
-    double late = 0;
-    for (auto each = first; each != requests.end() && each->start < first->start + TROUBLE_LASTS;
-         ++each)
-    {
-        ++all;
-        late += each->outcome != "ok" || each->end - each->start > deadline ? 1 : 0;
-    }
-    return late / all;
-}
-
-/// @return {"summary", "late", "no_answer_s"}
-nlohmann::ordered_json
-FiguresOfClients(const RunResult& result)
-{
-    return {{"summary", SummaryJson(MakeSummary(result))},
-            {"late", ShareLate(result.requests, result.facts.clients.value().deadline)},
-            {"no_answer_s", ToSeconds(result.facts.outcomes.value().LongestOutage())}};
-}
-
-TroubledPuts
-PutsIn(const nlohmann::ordered_json& json)
-{
-    return {json["late"], json["no_answer_s"]};
-}
-
-/// Add the simulations of one way's troubles.
+/// Repeat some variants of a fault in turn, until all are used and there are enough repetitions.
 void
-PlanTroubles(std::size_t way,
-             const Scenario& scenario,
-             Duration proxyRestart,
-             std::vector<ClientTask>& tasks)
+AddRepetitions(const std::vector<ClientTask>& variants, std::vector<ClientTask>& tasks)
 {
-    const auto pause = [&](const std::string& member) {
-        return InTrouble(scenario, {"pause", {{"target", member}, {"for", TROUBLE_LASTS}}});
-    };
-    tasks.push_back({way, pause(scenario.leader), [](ClientFigures& to, const auto& json) {
-                         to.leaderPaused = PutsIn(json);
-                     }});
-    if (const auto follower = FollowerOf(scenario); !follower.empty())
+    for (std::uint64_t seed = 0; !variants.empty() && seed * variants.size() < DEFAULT_REPLICATIONS;
+         ++seed)
     {
-        tasks.push_back({way, pause(follower), [](ClientFigures& to, const auto& json) {
-                             to.followerPaused = PutsIn(json);
-                         }});
-        tasks.push_back({way,
-                         InTrouble(scenario, {"move-leader", {{"target", follower}}}),
-                         [follower](ClientFigures& to, const auto& json) {
-                             const auto& puts = json["summary"]["latency_ms"]["put"];
-                             to.leaderMoved = {follower, puts[ALL_MEMBERS]["mean"]};
-                         }});
+        for (const auto& variant : variants)
+        {
+            tasks.emplace_back(variant).scenario.seed += seed;
+        }
     }
+}
+
+/// The faults of one way, with each leader and each follower. @return the target of its leadership transfer
+std::string
+PlanFaults(std::size_t way,
+           const Scenario& healthy,
+           Duration proxyRestart,
+           std::vector<ClientTask>& tasks)
+{
+    auto scenario =
+        ReadScenarioText(EffectiveScenario(healthy), healthy.name, OpenLoopSettings(healthy));
+    scenario.until.reset();
+    scenario.workload.duration = {};
+    scenario.workload.count = WorkloadConfig().count;
+    scenario.automatic = {.count = true, .warmup = scenario.AutomaticLengths().warmup};
+    const auto with =
+        [&](Runs ClientFigures::*runs, const std::string& leader, PolicyConfig fault) {
+            ClientTask task{way, scenario, runs};
+            task.scenario.leader = leader;
+            task.scenario.faults = {{FAULT_TIME, std::move(fault)}};
+            return task;
+        };
+    const auto pause = [](const std::string& member) {
+        return PolicyConfig("pause", {{"target", member}, {"for", TROUBLE_LASTS}});
+    };
+    AddRepetitions({with(&ClientFigures::leaderPaused, scenario.leader, pause(LEADER_TARGET))},
+                   tasks);
     if (scenario.proxy)
     {
         const auto proxy = PROXY_PREFIX + scenario.ProxyNodes().front();
-        tasks.push_back({way,
-                         InTrouble(scenario, {"crash", {{"target", proxy}, {"for", proxyRestart}}}),
-                         [](ClientFigures& to, const auto& json) { to.proxyDies = PutsIn(json); }});
+        const PolicyConfig crash("crash", {{"target", proxy}, {"for", proxyRestart}});
+        tasks.push_back(with(&ClientFigures::proxyDies, scenario.leader, crash));
     }
+    const auto& members = scenario.topology.members;
+    std::string movedTo;
+    for (const auto& leader : scenario.leader.empty() ? members : std::vector{scenario.leader})
+    {
+        for (const auto& follower : members)
+        {
+            if (follower == leader)
+            {
+                continue;
+            }
+            tasks.push_back(with(&ClientFigures::followerPaused, leader, pause(follower)));
+            if (movedTo.empty())
+            {
+                movedTo = follower;
+                tasks.push_back(with(
+                    &ClientFigures::leaderMoved, leader, {"move-leader", {{"target", follower}}}));
+            }
+        }
+    }
+    return movedTo;
 }
 
 } // namespace
@@ -163,9 +127,12 @@ std::vector<ClientWay>
 ClientWays(const Scenario& given)
 {
     auto scenario = given;
-    scenario.leader = given.leader.empty() ? given.topology.members.front() : given.leader;
     scenario.proxy.reset();
     scenario.client.endpoints = "all";
+    if (given.ProxySpreadsConnections()) // It was the reason for its many connections.
+    {
+        scenario.workload.connections = 1;
+    }
 
     std::vector<ClientWay> ways;
     for (const char* balancer :
@@ -198,6 +165,7 @@ ClientWays(const Scenario& given)
         ways.insert(ways.begin(), own);
         withLeaders.insert(withLeaders.begin(), own);
     }
+    withLeaders.resize(scenario.leader.empty() ? 0 : withLeaders.size());
     for (auto& moved : withLeaders)
     {
         moved.scenario.leader = BestLeader(moved.scenario);
@@ -241,24 +209,30 @@ SimulateClients(const Scenario& scenario,
     std::vector<ClientTask> tasks;
     for (const auto& way : ClientWays(scenario))
     {
-        tasks.push_back(
-            {figures.size(), AtWork(way.scenario), [](ClientFigures& to, const auto& json) {
-                 to.run = ParseSummary(EncodeJson(json["summary"]), to.way);
-             }});
-        if (proxyRestart)
-        {
-            PlanTroubles(figures.size(), way.scenario, *proxyRestart, tasks);
-        }
-        figures.push_back({.way = way.name});
+        AddRepetitions({{figures.size(), way.scenario}}, tasks);
+        const auto movedTo =
+            proxyRestart ? PlanFaults(figures.size(), way.scenario, *proxyRestart, tasks) : "";
+        figures.push_back({.way = way.name, .healthy = {way.scenario, {}}, .movedTo = movedTo});
     }
     RunBatch(
         tasks.size(),
-        {.jobs = jobs},
-        [&](std::size_t i) { return FiguresOfClients(simulator.run(tasks[i].scenario)); },
+        {.jobs = jobs, .title = "clients"},
+        [&](std::size_t i) {
+            return SummaryJson(
+                MakeSummary(RunEveryLeader(tasks[i].scenario, simulator.run).front()));
+        },
         [&](std::size_t i, const TaskOutcome& run) {
             auto& way = figures[tasks[i].way];
             run.ThrowFailure(scenario.name + ", " + way.way);
-            tasks[i].take(way, run.value);
+            const auto summary = ParseSummary(EncodeJson(run.value), way.way);
+            if (const auto fault = tasks[i].fault)
+            {
+                (way.*fault).emplace((way.*fault).size(), ReadingsOf(summary));
+            }
+            else
+            {
+                way.healthy.seeds.push_back(summary);
+            }
             return true;
         });
     return figures;

@@ -2,9 +2,8 @@
 // The ways in which API servers may spread their calls over etcd's members, side by side.
 #pragma once
 
-#include "analysis/results/summary.h"
 #include "analysis/study/batch/simulator.h"
-#include "helper/scenario/scenario.h"
+#include "analysis/study/compare/comparison.h"
 
 #include <optional>
 #include <string>
@@ -12,9 +11,6 @@
 
 namespace etcdlab::study
 {
-
-/// Latencies that differ by a smaller share count as the same.
-inline constexpr double SAME_LATENCY = 0.01;
 
 /// A scenario whose API servers reach the members in a certain way.
 struct ClientWay
@@ -26,10 +22,8 @@ struct ClientWay
 /**
  * The ways to compare: gRPC's round robin, a proxy to the leader, balancers that know the leader or
  * the nearest member. When stacked, the first way is what such clusters do: each API server uses the
- * member beside it. This, round robin and leader-aware also with the member as leader with which they
- * are fastest by the closed form, unless it leads already.
- *
- * The first member leads if the scenario has no leader.
+ * member beside it. If the scenario states its leader, then this, round robin and leader-aware also come
+ * with the leader with which they are fastest by the closed form.
  */
 std::vector<ClientWay> ClientWays(const Scenario& scenario);
 
@@ -37,47 +31,28 @@ std::vector<ClientWay> ClientWays(const Scenario& scenario);
 /// @throws InputError if there is a Kubernetes cluster or a fault
 void CheckClientWays(const Scenario& scenario, const std::string& label);
 
-/// What a trouble does to puts.
-struct TroubledPuts
-{
-    double late = 0;            //!< the share that misses the deadline or fails while it lasts
-    double noAnswerSeconds = 0; //!< the longest outage of any API server
-};
-
-/// How fast puts are after another member was asked to lead.
-struct MovedLeader
-{
-    std::string to;
-    double mean = 0; //!< ms
-};
-
-/// What a way costs, and what trouble does to it. With one member there is no follower to pause or to
-/// move the leader to, and without a proxy none dies.
+/// A way's results. With one member there is no follower to pause or to move the leader to, and without a
+/// proxy none crashes. The runs of such a fault are then empty.
 struct ClientFigures
 {
     std::string way;
-    Summary run = {}; //!< without trouble
-    std::optional<TroubledPuts> followerPaused = {};
-    std::optional<TroubledPuts> leaderPaused = {};
-    std::optional<MovedLeader> leaderMoved = {};
-    std::optional<TroubledPuts> proxyDies = {};
+    Side healthy = {};
+    Runs followerPaused = {};
+    Runs leaderPaused = {};
+    Runs leaderMoved = {};
+    std::string movedTo = {};
+    Runs proxyDies = {};
 };
 
 /// How long a member is paused.
 inline constexpr Duration TROUBLE_LASTS = std::chrono::minutes(1);
 
-/// The puts per second of each API server during a fault.
-inline constexpr double TROUBLED_RATE = 5;
-
 /// systemd's RestartSec, where a unit says nothing.
 inline constexpr Duration PROXY_RESTART{100'000'000};
 
 /**
- * Simulate a scenario in each of ClientWays with the fastest transport: once at work, once while
- * a follower is paused for a minute, once while the leader is, once in which the leader hands over and
- * lives, and once in which a leader proxy dies.
- *
- * Without a rate of its own, each API server makes 10 requests a second; in troubles 5 puts a second.
+ * Simulate a scenario in each of ClientWays as `compare` does: without a fault, while a follower or the leader is
+ * paused for a minute, after a leadership transfer, and when a leader proxy crashes.
  *
  * @param proxyRestart how long a proxy that died stays away; none: no troubles at all
  * @param jobs the number of simulations at a time

@@ -7,6 +7,7 @@
 #include "analysis/stored/own-program.h"
 #include "analysis/stored/replications.h"
 #include "analysis/stored/saved-scenario.h"
+#include "analysis/study/leaders/every-leader.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
 
@@ -46,7 +47,9 @@ VariedInputs(const std::string& path, const CompareOptions& options)
         scenario.name += values.empty() ? "" : "-" + values;
         inputs.push_back({.path = path,
                           .scenario = scenario,
-                          .directory = ResultDirectory(scenario, options.directory),
+                          .directory = options.isResultDirectory
+                                           ? fs::path(options.directory)
+                                           : ResultDirectory(scenario, options.directory),
                           .variant = options.inputs.size() == 1 ? variant : Variant()});
     }
     return inputs;
@@ -83,7 +86,7 @@ CheckDirectories(const std::vector<CompareInput>& inputs, std::uint64_t replicat
             continue;
         }
         auto scenario = *input.scenario;
-        CheckSavingRun(input.directory, scenario);
+        CheckSavingEveryLeader(input.directory, scenario);
         const auto [other, added] = taken.emplace(fs::weakly_canonical(input.directory), &input);
         if (!added)
         {
@@ -105,7 +108,7 @@ CheckDirectories(const std::vector<CompareInput>& inputs, std::uint64_t replicat
     }
 }
 
-/// Check that all inputs are scenarios that can run with the same seeds.
+/// Check that all inputs are scenarios that can run with so many seeds.
 void
 CheckReplications(const std::vector<CompareInput>& inputs, std::uint64_t replications)
 {
@@ -116,15 +119,6 @@ CheckReplications(const std::vector<CompareInput>& inputs, std::uint64_t replica
             throw InputError(input.path,
                              "--replications needs either only scenarios or only results, but "
                              "this is the result of a run");
-        }
-        if (input.scenario->seed != inputs.front().scenario->seed)
-        {
-            throw InputError(fmt::format("{}: /seed: expected {}, that of {}, found {}: "
-                                         "--replications compares runs of the same seeds",
-                                         input.path,
-                                         inputs.front().scenario->seed,
-                                         inputs.front().path,
-                                         input.scenario->seed));
         }
         if (input.scenario->seed > std::numeric_limits<std::uint64_t>::max() - (replications - 1))
         {
@@ -158,14 +152,26 @@ SavedSeeds(const CompareInput& input, std::uint64_t firstSeed, std::uint64_t rep
     return runs;
 }
 
-/// How many seeds all these results have.
-std::size_t
-SavedSeedCount(const std::vector<CompareInput>& inputs)
+/// For results, the consecutive seeds that all of them have.
+std::uint64_t
+DefaultReplications(const std::vector<CompareInput>& inputs)
 {
-    auto fewest = std::numeric_limits<std::size_t>::max();
+    const auto isRun = [](const CompareInput& input) { return input.scenario.has_value(); };
+    if (std::ranges::any_of(inputs, isRun))
+    {
+        return std::ranges::all_of(inputs, isRun) ? DEFAULT_REPLICATIONS : 1;
+    }
+    auto fewest = std::numeric_limits<std::uint64_t>::max();
     for (const auto& input : inputs)
     {
-        fewest = std::min(fewest, 1 + ReadReplications(input.directory).size());
+        const auto first = inputs.front().result.facts.seed;
+        std::uint64_t count = 1;
+        for (const auto& further : ReadReplications(input.directory))
+        {
+            count +=
+                input.result.facts.seed == first && further.facts.seed == first + count ? 1 : 0;
+        }
+        fewest = std::min(fewest, count);
     }
     return fewest;
 }
@@ -186,13 +192,18 @@ RunReplication(const CompareInput& input, std::uint64_t replication, const Simul
     auto scenario = *input.scenario;
     scenario.seed += replication;
     const bool first = replication == 0;
-    const auto result = (first ? simulator.runWithSamples : simulator.run)(scenario);
-    nlohmann::ordered_json told = {{"summary", SummaryJson(MakeSummary(result))}};
+    const auto runs = RunEveryLeader(scenario, first ? simulator.runWithSamples : simulator.run);
+    nlohmann::ordered_json told = {{"summary", SummaryJson(MakeSummary(runs.front()))}};
     try
     {
-        SaveRun(first ? input.directory : ReplicationDirectory(input.directory, scenario.seed),
-                scenario,
-                result);
+        if (first)
+        {
+            SaveEveryLeader(input.directory, scenario, runs);
+        }
+        else
+        {
+            SaveRun(ReplicationDirectory(input.directory, scenario.seed), scenario, runs.front());
+        }
     }
     catch (const FileError& error)
     {
@@ -221,11 +232,13 @@ ComparedRuns::ComparedRuns(const CompareOptions& options)
         throw InputError(options.settings.empty() ? "compare" : "--set",
                          Mismatch("a scenario to change", "only results"));
     }
-    if (options.replications > 1 && !Scenarios().empty())
+    auto& replications = m_options.replications;
+    replications = replications > 0 ? replications : DefaultReplications(m_inputs);
+    if (replications > 1 && !Scenarios().empty())
     {
-        CheckReplications(m_inputs, options.replications);
+        CheckReplications(m_inputs, replications);
     }
-    CheckDirectories(m_inputs, options.replications);
+    CheckDirectories(m_inputs, replications);
 }
 
 std::vector<Scenario>
@@ -237,19 +250,58 @@ ComparedRuns::Scenarios() const
         if (input.scenario)
         {
             scenarios.push_back(*input.scenario);
+            if (const auto& runs = m_runs[static_cast<std::size_t>(&input - m_inputs.data())];
+                !runs.empty())
+            {
+                scenarios.back().transport = runs.front().facts.transport;
+            }
         }
     }
     return scenarios;
 }
 
+bool
+ComparedRuns::UseOneTransport()
+{
+    std::set<std::string> chosen;
+    std::vector<Scenario*> automatic;
+    for (std::size_t i = 0; i < m_inputs.size(); ++i)
+    {
+        if (auto& scenario = m_inputs[i].scenario;
+            scenario && scenario->transport == Scenario::AUTO_TRANSPORT)
+        {
+            automatic.push_back(&*scenario);
+            for (const auto& run : m_runs[i])
+            {
+                chosen.insert(run.facts.transport);
+            }
+        }
+    }
+    if (chosen.size() < 2 || !m_missing.empty())
+    {
+        return false;
+    }
+    for (auto* scenario : automatic)
+    {
+        scenario->transport = "tcp";
+    }
+    return true;
+}
+
 Comparison
 ComparedRuns::Run(const Simulator& simulator)
 {
-    m_options.replications > 1 && !Scenarios().empty() ? RunSeeds(simulator) : RunOnce(simulator);
+    do
+    {
+        m_runs.assign(m_inputs.size(), {});
+        m_options.replications > 1 && !Scenarios().empty() ? RunSeeds(simulator)
+                                                           : RunOnce(simulator);
+    } while (UseOneTransport());
     Comparison comparison{{}, m_missing};
     for (std::size_t i = 0; i < m_inputs.size() && !m_runs[i].empty(); ++i)
     {
-        comparison.sides.push_back({ScenarioOfInput(m_inputs[i]), m_runs[i], m_inputs[i].variant});
+        comparison.sides.push_back(
+            {ScenarioOfInput(m_inputs[i]), m_runs[i], m_inputs[i].variant, !m_inputs[i].scenario});
     }
     return comparison;
 }
@@ -262,9 +314,9 @@ ComparedRuns::RunOnce(const Simulator& simulator)
         const auto& input = m_inputs[i];
         if (input.scenario)
         {
-            m_toSave.emplace_back(i, simulator.runWithSamples(*input.scenario));
+            m_toSave[i] = RunEveryLeader(*input.scenario, simulator.runWithSamples);
         }
-        m_runs[i] = input.scenario ? std::vector{MakeSummary(m_toSave.back().second)}
+        m_runs[i] = input.scenario ? std::vector{MakeSummary(m_toSave[i].front())}
                     : m_options.replications > 1
                         ? SavedSeeds(input, m_inputs[0].result.facts.seed, m_options.replications)
                         : std::vector{input.result};
@@ -323,9 +375,9 @@ ComparedRuns::RunSeeds(const Simulator& simulator)
 void
 ComparedRuns::Finish() const
 {
-    for (const auto& [i, result] : m_toSave)
+    for (const auto& [i, runs] : m_toSave)
     {
-        SaveRun(m_inputs[i].directory, *m_inputs[i].scenario, result);
+        SaveEveryLeader(m_inputs[i].directory, *m_inputs[i].scenario, runs);
     }
     if (!m_missing.empty())
     {
@@ -347,13 +399,6 @@ std::vector<std::string>
 ComparedRuns::InputWarnings() const
 {
     std::vector<std::string> warnings;
-    if (const auto saved = Scenarios().empty() ? SavedSeedCount(m_inputs) : 0;
-        m_options.replications == 1 && saved > 1)
-    {
-        warnings.push_back(fmt::format(
-            "these results have {0} seeds, but only the first was compared; add --replications {0}",
-            saved));
-    }
     std::set<std::string> codes;
     for (const auto& input : m_inputs)
     {

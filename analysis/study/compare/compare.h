@@ -20,11 +20,14 @@ struct CompareOptions
     std::vector<std::string> inputs; //!< Scenarios, which are run, and results, which are read.
     std::vector<std::string> settings;
     std::string directory = "results";
-    std::uint64_t replications = 1;
+    /// 0: DEFAULT_REPLICATIONS for scenarios, and as many as all results have.
+    std::uint64_t replications = 0;
     std::size_t jobs = DefaultJobs();
     Shorthand shorthand = {};
     std::vector<std::string> vary =
         {}; //!< Each scenario is run with each combination: see VariantsOf.
+    bool isResultDirectory =
+        false; //!< Whether `directory` is that of the only input, and not its parent.
 };
 
 struct CompareInput
@@ -44,7 +47,7 @@ class ComparedRuns
     /// @throws InputError
     explicit ComparedRuns(const CompareOptions& options);
 
-    /// Those that will be run.
+    /// Those that will be run. After Run, they state the transport that ran.
     std::vector<Scenario> Scenarios() const;
 
     Comparison Run(const Simulator& simulator);
@@ -57,6 +60,8 @@ class ComparedRuns
     std::vector<std::string> InputWarnings() const;
 
   private:
+    /// @return whether a run needed packets, and the others must be repeated with them
+    bool UseOneTransport();
     void RunOnce(const Simulator& simulator);
     void RunSeeds(const Simulator& simulator);
 
@@ -64,7 +69,7 @@ class ComparedRuns
     std::vector<CompareInput> m_inputs;
     std::vector<std::vector<Summary>> m_runs; //!< By input, then by seed.
     std::vector<MissingSeed> m_missing;
-    std::vector<std::pair<std::size_t, RunResult>> m_toSave; //!< With the number of the input.
+    std::map<std::size_t, std::vector<RunResult>> m_toSave; //!< By the number of the input.
     bool m_violated = false;
     std::string m_saveError; //!< Why a worker process could not write its files.
 };

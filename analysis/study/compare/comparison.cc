@@ -117,7 +117,7 @@ ContendersOf(const std::vector<Side>& sides)
     std::vector<Contender> all;
     for (std::size_t i = 0; i < sides.size(); ++i)
     {
-        const auto& [scenario, seeds, variant] = sides[i];
+        const auto& [scenario, seeds, variant, isStored] = sides[i];
         auto& contender = all.emplace_back(ContenderWith(variant.values));
         if (variant.values.empty())
         {
@@ -136,7 +136,7 @@ ContendersOf(const std::vector<Side>& sides)
     }
     if (!all.empty() && all.front().keys == VARIED_FAULT)
     {
-        ExcludeHealthyLatency(all);
+        ShareHealthyLatency(all);
     }
     return all;
 }

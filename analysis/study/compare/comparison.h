@@ -12,12 +12,17 @@
 namespace etcdlab::study
 {
 
+/// The repetitions of a comparison. With five, a t-interval is less than twice as wide as with very many.
+inline constexpr std::uint64_t DEFAULT_REPLICATIONS = 5;
+
 /// A scenario's results. All sides of a comparison have as many, and if several, of the same seeds.
 struct Side
 {
     std::optional<Scenario> scenario;
     std::vector<Summary> seeds;
     Variant variant = {}; //!< It has values if all sides are variants of one scenario.
+    bool isStored =
+        false; //!< Whether the results were read, so that no further seeds can be simulated.
 };
 
 /// A seed that is not compared, because some scenario's run with it has no result.

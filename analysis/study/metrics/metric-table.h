@@ -11,7 +11,7 @@
 namespace etcdlab::study
 {
 
-/// What kind of value a metric is, which decides how far one run can be trusted. See readings.cc.
+/// What kind of value a metric is, which decides how it is read. See readings.cc.
 enum class MetricSource
 {
     EXACT,

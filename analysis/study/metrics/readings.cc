@@ -5,6 +5,7 @@
 #include "analysis/results/length/steady-state.h"
 #include "analysis/results/phases.h"
 #include "helper/scenario/document.h"
+#include "model/base/json-text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -17,19 +18,10 @@ namespace etcdlab::study
 namespace
 {
 
-/// Clients retry at times that vary by this share (gRPC's connection backoff protocol: JITTER).
-constexpr double RETRY_JITTER = 0.2;
 /// With so many requests, the slowest one exceeds the true p99 in 97.5 % of the runs: 0.99^368 < 0.025.
 constexpr double BOUNDS_P99 = 368;
 /// A run's own interval needs a request for each of its batches.
 constexpr double BOUNDS_MEAN = 20;
-
-/// Two standard deviations of a value that is proportional to a Poisson count.
-double
-CountingError(double value, std::uint64_t count)
-{
-    return 2 * value / std::sqrt(std::max(1.0, static_cast<double>(count)));
-}
 
 Timeline
 AsTimeline(const std::vector<Window>& windows, Duration offset, Duration end)
@@ -51,8 +43,7 @@ class MetricReader
           m_conditions(run.facts.conditions.value_or(Conditions())),
           m_timelines(run.facts.timelines.value_or(Timelines())),
           m_outcomes(run.facts.outcomes.value_or(Outcomes())),
-          m_zero(run.facts.loadBegin.value_or(Duration{0})),
-          m_lastFault(run.facts.faults.empty() ? m_zero : run.facts.faults.back().record.start)
+          m_zero(run.facts.loadBegin.value_or(Duration{0}))
     {
     }
 
@@ -77,27 +68,28 @@ class MetricReader
         switch (metric.source)
         {
         case MetricSource::EXACT:
-            return metric.group == metric_group::CLIENTS ? OfFailures({*value}) : Reading{*value};
+            return metric.group == metric_group::CLIENTS ? OfFailures(Recovery(*value))
+                                                         : Reading{*value};
         case MetricSource::QUORUM:
             return WithHarm(metric, {*value}, m_timelines.quorum);
         case MetricSource::COMMIT:
-            return WithHarm(metric, Recovery(metric, *value, 0), m_timelines.commit);
+            return WithHarm(metric, Recovery(*value), m_timelines.commit);
         case MetricSource::CUT_OFF:
-            return WithHarm(metric, Recovery(metric, *value), MeanOfApiServers(m_timelines));
+            return WithHarm(metric, Recovery(*value), MeanOfApiServers(m_timelines));
         case MetricSource::OUTAGE:
-            return WithHarm(metric, Recovery(metric, *value), WriteOutages());
+            return WithHarm(metric, Recovery(*value), WriteOutages());
         case MetricSource::BAD_SECONDS:
-            return BadSeconds(metric, Recovery(metric, *value));
+            return BadSeconds(metric, Recovery(*value));
         case MetricSource::FAILED_SHARE:
-            return OfFailures(FailedShare(*value));
+            return OfFailures(Recovery(*value));
         case MetricSource::DISRUPTION:
         case MetricSource::API_OUTAGE:
         case MetricSource::CONTROLLERS:
-            return WithHarm(metric, Recovery(metric, *value), ControlPlaneOutages(metric.source));
+            return WithHarm(metric, Recovery(*value), ControlPlaneOutages(metric.source));
         case MetricSource::PODS:
-            return WithHarm(metric, Recovery(metric, *value), {LongestPodDowntime(m_run).value()});
+            return WithHarm(metric, Recovery(*value), {LongestPodDowntime(m_run).value()});
         case MetricSource::INSTALL:
-            return Pace({*value, MEAN_WITHIN * *value, MEAN_WITHIN * *value});
+            return WithLeaders({*value, MEAN_WITHIN * *value, MEAN_WITHIN * *value});
         case MetricSource::LATENCY:
             break;
         case MetricSource::THROUGHPUT:
@@ -126,53 +118,30 @@ class MetricReader
     }
 
     /// It depends on the leaders up to a time. A transfer is much faster than an election timeout, and is no chance.
-    Reading WithLeaders(Reading reading, Duration until, double effect) const
+    Reading WithLeaders(Reading reading, Duration until = Duration::max()) const
     {
-        reading.leaders = {m_run.facts.firstLeader.value_or(m_run.facts.leader)};
-        reading.hasRandomLeader = m_conditions.leaderElected;
-        reading.leaderEffect = effect;
+        reading.isRandom = m_conditions.leaderElected && m_run.facts.members.size() > 1;
         const auto& reigns = m_outcomes.reigns;
         for (std::size_t i = 1; i < reigns.size(); ++i)
         {
             if (const auto start = reigns[i].time.start; m_zero < start && start <= until)
             {
-                reading.leaders.push_back(reigns[i].leader);
-                reading.hasRandomLeader |=
+                reading.isRandom |=
                     2 * (start - reigns[i - 1].time.end) > m_conditions.electionTimeout;
             }
         }
         return reading;
     }
 
-    /// Another leader changes at most the RTT to the leader, and that to its quorum.
-    double LeaderEffectMs() const
+    /// Election timeouts, backoffs and the phases of timers decide how long any harm lasts.
+    static Reading Recovery(double value)
     {
-        return m_conditions.longestRtt ? 2 * Milliseconds(*m_conditions.longestRtt) : HUGE_VAL;
-    }
-
-    /// Each election waits for between one and two election timeouts, so it is within one of any other.
-    /// Each side of a comparison bears half of that. Without a fault, the number of outages is random too.
-    Reading Recovery(const MetricInfo& metric, double value, double jitter = RETRY_JITTER) const
-    {
-        const auto& won = m_outcomes.elections;
-        const auto first = std::ranges::upper_bound(won, m_zero, {}, &Election::time);
-        const auto terms = won.empty() ? 0
-                                       : std::ranges::max(won, {}, &Election::term).term -
-                                             std::prev(first, first == won.begin() ? 0 : 1)->term;
-        const double seconds =
-            std::min(static_cast<double>(terms) * ToSeconds(m_conditions.electionTimeout) / 2,
-                     ToSeconds(m_outcomes.leaderless + WeightedLength(m_timelines.commit)));
-        const double margin =
-            (metric.unit == "ms" ? 1000 : 1) * seconds + jitter * value +
-            (HadFaults(m_run.facts) ? 0 : CountingError(value, m_timelines.commit.size()));
-        return WithLeaders({value, std::min(value, margin), margin},
-                           m_lastFault,
-                           IsDownAtEnd(m_timelines.quorum) ? 0 : HUGE_VAL);
+        return {.value = value, .isRandom = value > 0};
     }
 
     Reading WithHarm(const MetricInfo& metric, Reading reading, const Timeline& timeline) const
     {
-        return WithLastingPart(metric, std::move(reading), HarmOf(timeline, m_run.facts.settling));
+        return WithLastingPart(metric, reading, HarmOf(timeline, m_run.facts.settling));
     }
 
     /// The share of the time that the cluster loses in this metric even without its faults.
@@ -191,12 +160,9 @@ class MetricReader
         if (const double healthy = HealthyShare(metric);
             healthy > 0 && m_run.facts.settling && metric.unit.ends_with('s'))
         {
-            // Rare harm varies much between two runs.
             const double expected =
                 perSecond * healthy * ToSeconds(HarmEnd(m_run.facts.settling) - m_zero);
             reading.value = std::max(0.0, reading.value - expected);
-            reading.below += std::min(reading.value, expected);
-            reading.above += expected;
             harm.lastingShare =
                 ExceedsHealthyShare(harm.lastingShare, healthy) ? harm.lastingShare - healthy : 0;
         }
@@ -209,10 +175,6 @@ class MetricReader
         reading.severity = harm.lastingShare;
         reading.since = std::max(0.0, ToSeconds(harm.since - m_zero));
         reading.lasting = std::max(0.0, reading.value - passing);
-        if (const auto& settling = m_run.facts.settling; settling && settling->keepsChanging)
-        {
-            reading.severityMargin = harm.lastingShare * reading.above / reading.value;
-        }
         return reading;
     }
 
@@ -235,17 +197,8 @@ class MetricReader
 
     Reading BadSeconds(const MetricInfo& metric, Reading reading) const
     {
-        const auto& clients = m_run.facts.clients.value();
-        const double error = CountingError(reading.value, clients.bad);
-        reading.basis = ToSeconds(clients.deadline);
-        reading.below += error;
-        reading.above += error;
-        reading = WithLastingPart(metric, reading, HarmToClients(m_run.facts));
-        if (!reading.IsBounded() && reading.value > 0)
-        {
-            reading.severityMargin += reading.severity * error / reading.value;
-        }
-        return reading;
+        reading.basis = ToSeconds(m_run.facts.clients.value().deadline);
+        return WithLastingPart(metric, reading, HarmToClients(m_run.facts));
     }
 
     /// While requests keep failing, a longer load has more failures.
@@ -256,12 +209,6 @@ class MetricReader
             return WithLastingPart({}, reading, {harm.lastingShare, harm.since});
         }
         return reading;
-    }
-
-    Reading FailedShare(double percent) const
-    {
-        const double margin = CountingError(percent, m_run.failed);
-        return WithLeaders({.value = percent, .below = margin, .above = margin}, m_zero, HUGE_VAL);
     }
 
     /// @param path /latency_by_phase_ms/PHASE/KIND/STATISTIC, /latency_of_run_ms/STATISTIC or
@@ -280,8 +227,7 @@ class MetricReader
         const double count = At(parent + "/count").value();
         auto reading = WithLeaders(
             WithInterval(failed ? path : "/latency_ms/" + keys[1] + "/" + statistic, value),
-            keys[1] == HEALTHY_PHASE && HadFaults(m_run.facts) ? m_zero : Duration::max(),
-            LeaderEffectMs());
+            keys[1] == HEALTHY_PHASE && HadFaults(m_run.facts) ? m_zero : Duration::max());
         reading.failedShare = !failed               ? At("/requests/failed_percent").value() / 100
                               : statistic == "mean" ? *failed / (*failed + count)
                                                     : 0;
@@ -292,11 +238,7 @@ class MetricReader
             reading.above +=
                 (count > 1 ? value - At(parent + "/min").value() : value) * (needed / count - 1);
         }
-        if (IsOfWholeRun(path))
-        {
-            reading.below += value * ShareOfOutages();
-            reading.above += value * ShareOfOutages();
-        }
+        reading.isRandom |= IsOfWholeRun(path) && m_run.phases.contains(OUTAGE_PHASE);
         if (m_run.facts.bottleneck)
         {
             reading.unbounded = Unbounded::OVERLOADED;
@@ -308,17 +250,6 @@ class MetricReader
     static bool IsOfWholeRun(const std::string& path)
     {
         return path.starts_with("/latency_of_run_ms/");
-    }
-
-    /// Their share of all waiting. Another seed may have outages that are half or twice as long.
-    double ShareOfOutages() const
-    {
-        const auto waiting = [this](const char* phase) {
-            const auto* latency = PhaseLatency(m_run, phase, PHASE_ALL);
-            return latency != nullptr ? latency->mean * static_cast<double>(latency->count) : 0;
-        };
-        return waiting(OUTAGE_PHASE) / (waiting(HEALTHY_PHASE) + waiting(OUTAGE_PHASE) +
-                                        waiting(DEGRADED_PHASE) + waiting(CHANGED_PHASE));
     }
 
     /// Whether a phase follows an overloaded one. Its latency then shows neither whether a fault ended
@@ -361,20 +292,11 @@ class MetricReader
 
     Reading Throughput(const std::string& path, double value) const
     {
-        auto reading = Pace(WithInterval(path, value));
+        auto reading = WithLeaders(WithInterval(path, value));
         // More API servers have more requests in flight. Each has an entry in `silences`.
         reading.basis =
             m_conditions.isClosedLoop ? static_cast<double>(m_outcomes.silences.size()) : 0;
         return reading;
-    }
-
-    /// For a value that changes in proportion to the mean latency.
-    Reading Pace(const Reading& reading) const
-    {
-        const double mean = At("/latency_by_phase_ms/healthy/all/mean").value_or(0);
-        return WithLeaders(reading,
-                           Duration::max(),
-                           mean > 0 ? reading.value * LeaderEffectMs() / mean : HUGE_VAL);
     }
 
     const Summary& m_run;
@@ -383,13 +305,25 @@ class MetricReader
     Timelines m_timelines;
     Outcomes m_outcomes;
     Duration m_zero;
-    Duration m_lastFault;
 };
+
+/// The inverse of KeyOfMetric.
+std::map<std::string, Reading>
+ByPath(const std::map<std::string, Reading>& byKey)
+{
+    std::map<std::string, Reading> byPath;
+    for (const auto& [key, reading] : byKey)
+    {
+        const auto found = std::ranges::find(MetricTable(), key, &MetricInfo::name);
+        byPath[found == MetricTable().end() ? key : found->path] = reading;
+    }
+    return byPath;
+}
 
 } // namespace
 
 RunReadings
-ReadingsOf(const Summary& run, const std::vector<MetricInfo>& further)
+ReadingsOfRun(const Summary& run, const std::vector<MetricInfo>& further)
 {
     RunReadings readings{.facts = run.facts};
     for (const auto& [metric, values] : run.metrics)
@@ -406,11 +340,70 @@ ReadingsOf(const Summary& run, const std::vector<MetricInfo>& further)
         {
             if (auto reading = reader.Read(metric))
             {
-                readings.byPath[metric.path] = std::move(*reading);
+                readings.byPath[metric.path] = *reading;
             }
         }
     }
     return readings;
+}
+
+RunReadings
+ReadingsOf(const Summary& run, const std::vector<MetricInfo>& further)
+{
+    auto readings = ReadingsOfRun(run, further);
+    if (!run.facts.leaders.empty())
+    {
+        readings.byPath = ByPath(MeanOverLeaders(run.facts.leaders));
+    }
+    return readings;
+}
+
+std::string
+KeyOfMetric(const std::string& path)
+{
+    const auto found = std::ranges::find(MetricTable(), path, &MetricInfo::path);
+    return found == MetricTable().end() ? path : found->name;
+}
+
+Summary
+AveragedOverLeaders(const Summary& run)
+{
+    if (run.facts.leaders.empty())
+    {
+        return run;
+    }
+    auto json = SummaryJson(run);
+    for (const auto& [path, mean] : ByPath(MeanOverLeaders(run.facts.leaders)))
+    {
+        const nlohmann::ordered_json::json_pointer at(path);
+        if (json.contains(at) && json[at].is_number_float() && mean.unbounded != Unbounded::FAILED)
+        {
+            json[at] = mean.value;
+        }
+        else if (json.contains(at) && json[at].is_number_unsigned())
+        {
+            json[at] = static_cast<std::uint64_t>(std::llround(mean.value));
+        }
+    }
+    return ParseSummary(EncodeJson(json), run.facts.scenario);
+}
+
+std::map<std::string, Runs>
+RunsByLeader(const Runs& runs)
+{
+    std::map<std::string, Runs> byLeader;
+    for (const auto& [replication, run] : runs)
+    {
+        if (run.facts.leaders.empty())
+        {
+            byLeader[""][replication] = run;
+        }
+        for (const auto& each : run.facts.leaders)
+        {
+            (byLeader[each.leader][replication] = run).byPath = ByPath(each.metrics);
+        }
+    }
+    return byLeader;
 }
 
 std::vector<Reading>
@@ -425,6 +418,17 @@ ReadingsIn(const Runs& runs, const MetricInfo& metric)
         }
     }
     return readings;
+}
+
+std::optional<Reading>
+MeanIn(const Runs& runs, const MetricInfo& metric)
+{
+    WeightedReadings readings;
+    for (const auto& reading : ReadingsIn(runs, metric))
+    {
+        readings.emplace_back(reading, 1);
+    }
+    return readings.empty() ? std::nullopt : std::optional(MeanOfReadings(readings));
 }
 
 namespace

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What one run shows of each metric: its value, and how much of that may be chance or lasts.
+// Reads the metrics of a repetition from its summary. A repetition is one seed, averaged over the leaders.
 #pragma once
 
 #include "analysis/results/summary.h"
@@ -13,43 +13,6 @@
 
 namespace etcdlab::study
 {
-
-/// Why a longer run would have a larger value. It then meets no bound.
-enum class Unbounded
-{
-    NO,
-    LASTING, //!< Harm that goes on until a repair. See Harm.
-    OVERLOADED,
-    FAILED, //!< An install that never finished, or a latency that failed requests decide.
-};
-
-struct Reading
-{
-    double value = 0;
-    double below = 0; //!< How much lower another seed with the same leaders may find it.
-    double above = 0;
-
-    Unbounded unbounded = Unbounded::NO;
-    double severity = 0;       //!< If it is unbounded: the share that is affected.
-    double severityMargin = 0; //!< Like `below` and `above`.
-    double since = 0;          //!< If it is lasting: from when, in seconds of the load.
-    double lasting = 0;        //!< Likewise: the part of the value that its share accounts for.
-
-    bool standsIn =
-        false; //!< It is the healthy latency of a run without faults, in place of a later phase's.
-    double failedShare = 0; //!< Of the requests behind a latency.
-    double basis = 0;       //!< A setting that defines it, and must be equal on both sides.
-    double workers = 0;     //!< Of the Kubernetes cluster behind a latency.
-
-    std::vector<std::string> leaders = {}; //!< Those on which it depends.
-    bool hasRandomLeader = false;          //!< Whether chance chose one of them.
-    double leaderEffect = 0;               //!< By how much other leaders could change it, at most.
-
-    bool IsBounded() const
-    {
-        return unbounded == Unbounded::NO;
-    }
-};
 
 /// Whether the number that a summary.json has for a metric means anything. It does not if the run was
 /// stopped before it had settled, or for the time of a failover that did not happen.
@@ -77,10 +40,26 @@ struct RunReadings
 using Runs = std::map<std::uint64_t, RunReadings>;
 
 /// Read the metrics of the table, the registered ones and further ones, as far as the run has them.
+/// It ignores the runs with other leaders.
+RunReadings ReadingsOfRun(const Summary& run, const std::vector<MetricInfo>& further = {});
+
+/// ReadingsOfRun, but with the means over the leaders if the summary has several.
 RunReadings ReadingsOf(const Summary& run, const std::vector<MetricInfo>& further = {});
+
+/// The key of a metric in LeaderReadings::metrics.
+std::string KeyOfMetric(const std::string& path);
+
+/// The summary with the mean over its leaders in place of each value that they record.
+Summary AveragedOverLeaders(const Summary& run);
+
+/// The repetitions as they would be if each leader were the only one, by leader.
+std::map<std::string, Runs> RunsByLeader(const Runs& runs);
 
 /// Those of the runs that have the metric.
 std::vector<Reading> ReadingsIn(const Runs& runs, const MetricInfo& metric);
+
+/// The mean over those of the runs that have the metric, if any does.
+std::optional<Reading> MeanIn(const Runs& runs, const MetricInfo& metric);
 
 /// Whether a metric means something in a comparison of these variants.
 bool IsInScope(const MetricInfo& metric, const std::vector<const Runs*>& variants);

@@ -9,7 +9,6 @@
 #include <cmath>
 #include <functional>
 #include <numeric>
-#include <set>
 
 namespace etcdlab::study
 {
@@ -52,8 +51,6 @@ struct ReadingPairs
     std::vector<std::pair<const Reading*, const Reading*>> all; //!< The variant's comes first.
     /// Whether a replication has the metric on one side only. The others are then a biased sample.
     bool isOneSided = false;
-    /// Whether the sides have different leaders, and the spread over the seeds may not show their effect.
-    bool lacksLeaders = false;
 
     ReadingPairs(const Runs& baseline, const Runs& variant, const std::string& path)
     {
@@ -75,10 +72,6 @@ struct ReadingPairs
         }
         std::erase_if(
             all, [](const auto& pair) { return pair.first->standsIn && pair.second->standsIn; });
-        lacksLeaders = (MayMissLeaders(baseline, path) || MayMissLeaders(variant, path)) &&
-                       std::ranges::any_of(all, [](const auto& pair) {
-                           return pair.first->leaders != pair.second->leaders;
-                       });
     }
 
     ResultPairs Of(const auto& field) const
@@ -113,35 +106,16 @@ struct ReadingPairs
         return std::ranges::any_of(Of(field),
                                    [](const auto& pair) { return pair.first != pair.second; });
     }
-
-    /// The range that covers every pair's difference with its runs' own margins. If chance gave them different
-    /// leaders, these include what the less sensitive run could gain or lose with those of the other.
-    /// @return nothing if there are no margins
-    std::optional<Bounds> OwnBounds(ReadingPart field) const
-    {
-        Bounds bounds{HUGE_VAL, -HUGE_VAL};
-        for (const auto& [variant, baseline] : all)
-        {
-            const double leaders = variant->leaders != baseline->leaders &&
-                                           (variant->hasRandomLeader || baseline->hasRandomLeader)
-                                       ? std::min(variant->leaderEffect, baseline->leaderEffect)
-                                       : 0;
-            const double other =
-                field == LastingShareOf ? variant->severityMargin + baseline->severityMargin : 0;
-            const bool isValue = field == PassingPartOf || std::isinf(leaders);
-            const double below = isValue ? variant->below + baseline->above + leaders : other;
-            const double above = isValue ? variant->above + baseline->below + leaders : other;
-            if (below + above == 0)
-            {
-                return std::nullopt;
-            }
-            const double difference = field(*variant) - field(*baseline);
-            bounds = {std::min(bounds.low, difference - below),
-                      std::max(bounds.high, difference + above)};
-        }
-        return bounds;
-    }
 };
+
+/// Gives the difference of one pair its interval.
+void
+AddOwnIntervals(const Reading& variant, const Reading& baseline, PairedInterval& difference)
+{
+    const bool isRandom = variant.isRandom || baseline.isRandom;
+    difference.low -= isRandom ? HUGE_VAL : variant.below + baseline.above;
+    difference.high += isRandom ? HUGE_VAL : variant.above + baseline.below;
+}
 
 Contrast
 ContrastIn(const ReadingPairs& pairs,
@@ -151,11 +125,9 @@ ContrastIn(const ReadingPairs& pairs,
            double confidence)
 {
     auto difference = PairedDifference(pairs.Of(field), confidence);
-    if (const auto own = pairs.OwnBounds(field); own && pairs.Differ(field))
+    if (difference.count == 1 && field == PassingPartOf && pairs.Differ(field))
     {
-        const bool isOwn = difference.count == 1 || (pairs.lacksLeaders && std::isfinite(own->low));
-        difference.low = isOwn ? own->low : std::max(difference.low, own->low);
-        difference.high = isOwn ? own->high : std::min(difference.high, own->high);
+        AddOwnIntervals(*pairs.all.front().first, *pairs.all.front().second, difference);
     }
     const double least = std::max(threshold.amount, threshold.share * pairs.LargerMean(field));
     Contrast contrast{.outcome = Contrast::UNRESOLVED, .difference = difference};
@@ -214,24 +186,6 @@ ContrastOfPairs(const ReadingPairs& pairs, const MetricInfo& metric, double conf
 }
 
 } // namespace
-
-bool
-MayMissLeaders(const Runs& runs, const std::string& path)
-{
-    std::set<std::vector<std::string>> seen;
-    double members = 1;
-    for (const auto& [replication, run] : runs)
-    {
-        if (const auto found = run.byPath.find(path);
-            found != run.byPath.end() && found->second.hasRandomLeader)
-        {
-            seen.insert(found->second.leaders);
-            members = static_cast<double>(run.facts.members.size());
-        }
-    }
-    return static_cast<double>(seen.size()) < members &&
-           std::pow(1 - 1 / members, runs.size()) > 1 - CONFIDENCE_LEVEL;
-}
 
 Contrast
 ContrastOf(const Runs& baseline, const Runs& variant, const MetricInfo& metric, double confidence)
@@ -316,18 +270,23 @@ ContenderWith(const std::vector<std::pair<std::string, std::string>>& settings)
 }
 
 void
-ExcludeHealthyLatency(std::vector<Contender>& all)
+ShareHealthyLatency(std::vector<Contender>& all)
 {
     const auto healthy = fmt::format("/latency_by_phase_ms/{}/", HEALTHY_PHASE);
-    for (std::size_t i = 0; i < all.size(); ++i)
+    const auto mean = MetricNamed("request_mean_ms");
+    const auto width = [&mean](const Contender& each) {
+        const auto readings = ReadingsIn(each.runs, mean);
+        return readings.empty() ? HUGE_VAL : readings.front().below + readings.front().above;
+    };
+    for (const auto& [replication, best] : Runs(std::ranges::min_element(all, {}, width)->runs))
     {
-        for (auto& [replication, run] : all[i].runs)
+        for (auto& each : all)
         {
-            for (auto& [path, reading] : run.byPath)
+            for (const auto& [path, reading] : best.byPath)
             {
-                if (path.starts_with(healthy))
+                if (path.starts_with(healthy) && each.runs.contains(replication))
                 {
-                    reading.basis = static_cast<double>(i);
+                    each.runs[replication].byPath[path] = reading;
                 }
             }
         }

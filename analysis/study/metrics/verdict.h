@@ -39,9 +39,8 @@ struct Contrast
     }
 };
 
-/// With one pair, the interval is the sum of the runs' own. With several, it is Student's t, but no wider than
-/// the range of the pairs' own, so that two seeds never show less than each of them does. It is that range
-/// while the seeds are too few to have elected every member.
+/// The interval is Student's t over the pairs of repetitions. With one pair, it is the sum of their own
+/// intervals, and unbounded if a random event decides the metric.
 Contrast ContrastOf(const Runs& baseline,
                     const Runs& variant,
                     const MetricInfo& metric,
@@ -76,9 +75,6 @@ Verdict VerdictIn(const Runs& baseline,
 /// In the primary metrics, if the loads are the same. @param by must outlive the result
 Verdict VerdictOf(const Runs& baseline, const Runs& variant, const DecidingMetric& by = {});
 
-/// Whether chance chose the leader, and there are so few seeds that they may have missed a possible one.
-bool MayMissLeaders(const Runs& runs, const std::string& path);
-
 /// Whether each API server, or all of them together, get the same load.
 bool HaveSameLoad(const Runs& one, const Runs& other);
 
@@ -95,9 +91,9 @@ struct Contender
 /// One that is named after its settings, and has no runs yet.
 Contender ContenderWith(const std::vector<std::pair<std::string, std::string>>& settings);
 
-/// For variants that differ only in their fault. The latency before it is no effect of the fault, although
-/// the length of that phase and the holder of the leader-election leases change it.
-void ExcludeHealthyLatency(std::vector<Contender>& all);
+/// For variants that differ only in their fault. They are the same cluster before it, so all get the healthy
+/// latency of the one that measured it most precisely.
+void ShareHealthyLatency(std::vector<Contender>& all);
 
 /// The indices of those that no other one beats. Small differences can add up to a circle, in which all count.
 std::vector<std::size_t> Unbeaten(const std::vector<Contender>& all, const DecidingMetric& by = {});

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace etcdlab::study
 {
@@ -160,7 +161,9 @@ FailoverMinutes(const ReviewedLayout& layout, std::size_t replications)
                 const double passing = (outage.value - outage.lasting) / Milliseconds(repair);
                 auto& sum = sums[layout.trials[i].replication];
                 sum.value += weight * std::min(1.0, outage.severity + passing);
-                sum.below = sum.above += weight * outage.above / Milliseconds(repair);
+                // The durations of failovers spread by about a half of their mean.
+                sum.below = sum.above =
+                    std::hypot(sum.above, outage.isRandom ? weight * passing : 0);
             }
         }
     }

@@ -93,6 +93,13 @@ RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate)
     return {MakeSummary(result), std::chrono::ceil<std::chrono::seconds>(measured)};
 }
 
+bool
+FailureEffect::HadFailover() const
+{
+    const auto found = readings.find(MetricNamed("no_commit_ms").path);
+    return found != readings.end() && found->second.IsBounded() && found->second.value > 0;
+}
+
 FailureEffect
 EffectOf(const FailureRun& run)
 {

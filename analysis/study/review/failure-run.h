@@ -7,6 +7,14 @@
 
 #include <nlohmann/json.hpp>
 
+namespace etcdlab
+{
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(
+    Reading, value, below, above, isRandom, unbounded, severity, lasting)
+
+} // namespace etcdlab
+
 namespace etcdlab::study
 {
 
@@ -22,8 +30,6 @@ struct FailureRun
 /// @param scenario with an open loop or Kubernetes, and with its faults at FailureTime, if it has any
 /// @param window for how long the settled cluster is measured, at least
 FailureRun RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate);
-
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Reading, value, below, above, unbounded, severity, lasting)
 
 /// What a review keeps of a run. It travels as JSON from a worker process, or through the web app.
 struct FailureEffect
@@ -59,6 +65,9 @@ struct FailureEffect
     {
         return outcome < NO_LEADER;
     }
+
+    /// Whether commits stopped and resumed, which takes a random time.
+    bool HadFailover() const;
 
     /// For ordering: the worst effect has the largest.
     auto Severity() const

@@ -230,13 +230,6 @@ Objective::IsMetBy(const Reading& reading) const
            (reading.value == bound ? !isStrict : (reading.value > bound) == metric.moreIsBetter);
 }
 
-bool
-Objective::IsCloseTo(const Reading& reading) const
-{
-    return reading.IsBounded() &&
-           IsMetBy({reading.value - reading.below}) != IsMetBy({reading.value + reading.above});
-}
-
 std::vector<Objective>
 ObjectivesOf(const std::vector<Scenario>& scenarios, const std::vector<std::string>& options)
 {

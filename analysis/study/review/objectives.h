@@ -38,9 +38,6 @@ struct Objective
     bool isImplied = false; //!< Whether it follows from the others.
 
     bool IsMetBy(const Reading& reading) const;
-
-    /// Whether the reading's margin includes the bound, so that another seed may decide otherwise.
-    bool IsCloseTo(const Reading& reading) const;
 };
 
 /// The objectives of all scenarios apply to each of them, with the strictest bound on each metric.

@@ -4,7 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/results/length/run-length.h"
 #include "analysis/results/phases.h"
-#include "analysis/study/review/symmetry.h"
+#include "analysis/study/leaders/symmetry.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/regular-expression.h"
@@ -91,43 +91,27 @@ SettingsForReview(const ReviewInput& input, const Scenario& written)
         return Contains({"name", "workload.count", "workload.duration", "kubernetes.duration"},
                         keyOf(each));
     });
-    const bool canBeFaster = written.transport == "tcp" && written.WhatNeedsPackets().empty() &&
-                             std::ranges::count(settings, "transport", keyOf) == 0;
     for (const auto& [applies, setting] :
          {std::pair{!written.faults.empty(), "faults=[]"},
           {written.randomFaults.has_value(), "random_faults=null"},
           {written.until.has_value(), "until=null"},
-          {written.accounting != Accounting::ETCD, "accounting=etcd"},
-          {canBeFaster, "transport=message"}})
+          {written.accounting != Accounting::ETCD, "accounting=etcd"}})
     {
         settings.insert(settings.end(), applies ? 1 : 0, setting);
     }
     return settings + WithoutReachableQuotas(written);
 }
 
-/// The scenario of one group of trials. A closed loop gets the default load under faults.
+/// The scenario of one group of trials.
 struct TrialSetup
 {
     Words settings;
-    Words typed; //!< Those that a command with --fault needs.
     Scenario scenario;
 
     TrialSetup(const ScenarioReader& read, const Words& given)
-        : settings(given),
-          typed(given),
-          scenario(ReadAddingRate(read, settings))
+        : settings(given + OpenLoopSettings(read(given))),
+          scenario(read(settings))
     {
-        const bool lacksRate = scenario.workload.rate == 0 || settings != given;
-        if (!scenario.kubernetes && lacksRate)
-        {
-            settings =
-                given + Words{"workload.concurrency=1",
-                              fmt::format("workload.rate={}/s", WorkloadConfig::RATE_UNDER_FAULTS),
-                              "workload.staggered=true"};
-            scenario = read(settings);
-            const auto withFault = read(given + Words{FaultsSetting({"crash:leader@1s"})});
-            typed = withFault.workload == scenario.workload ? given : settings;
-        }
     }
 };
 
@@ -141,8 +125,9 @@ class LayoutPlanner
     {
     }
 
-    void Plan(const std::string& pairs)
+    void Plan(const ReviewOptions& options)
     {
+        const auto& pairs = options.pairs;
         const auto& read = m_layout.input.read;
         auto settings = SettingsForReview(m_layout.input, m_layout.written);
         AddTrials(m_layout.healthy, {read, settings});
@@ -158,6 +143,10 @@ class LayoutPlanner
         {
             const bool isSingle = kind.parts.size() == 1;
             auto& row = m_layout.cases.emplace_back();
+            if (options.only && kind.parts != std::vector{*options.only})
+            {
+                continue;
+            }
             for (const auto& failures : m_layout.failures.OfKind(kind))
             {
                 const bool hasExample = !std::ranges::all_of(row, &FailureCase::keepsQuorum);
@@ -198,10 +187,13 @@ class LayoutPlanner
     void AddTrials(FailureCase& each, const TrialSetup& setup)
     {
         const auto& scenario = setup.scenario;
-        std::vector<const Failure*> failures;
-        std::ranges::transform(each.failures, std::back_inserter(failures), [this](auto i) {
-            return &m_layout.failures.All()[i];
-        });
+        std::vector<LayoutSymmetry::Mark> failures;
+        for (const auto i : each.failures)
+        {
+            // The loss of a region is that of a site, if it has no other.
+            const auto& failure = m_layout.failures.All()[i];
+            failures.push_back({std::min(failure.kind, FailureKind::SITE_LOSS), failure.nodes});
+        }
         auto leaders = failures.size() > 1 ? Affected(scenario.topology.members, each.failures)
                                            : scenario.topology.members;
         // Without a majority, the leader makes no difference.
@@ -263,8 +255,7 @@ class LayoutPlanner
                 failures,
                 leader,
                 setup.settings + own + Words{FaultsSetting(faults)},
-                option(" --set ", (faults.empty() ? setup.settings : setup.typed) + own) +
-                    option(" --fault ", faults),
+                option(" --set ", setup.settings + own) + option(" --fault ", faults),
                 failures.size() > 1 ? 0s : WindowFor(setup.scenario, faults.empty())};
     }
 
@@ -379,6 +370,43 @@ ReviewedLayout::Survives(const FailureCase& failure) const
            });
 }
 
+std::vector<std::size_t>
+ReviewedLayout::FailoversOf(std::size_t kind) const
+{
+    std::set<std::size_t> found(repetitions.at(kind).begin(), repetitions.at(kind).end());
+    for (const auto& each : cases[kind])
+    {
+        for (const auto i : Survives(each) ? each.trials : std::vector<std::size_t>())
+        {
+            if (trials[i].effect.HadFailover())
+            {
+                found.insert(i);
+            }
+        }
+    }
+    return {found.begin(), found.end()};
+}
+
+void
+ReviewedLayout::RepeatFailovers(std::size_t kind, std::size_t runs)
+{
+    auto& repeated = repetitions.at(kind);
+    auto originals = FailoversOf(kind);
+    const auto seeds = trials[healthy.trials.back()].replication + 1;
+    std::erase_if(originals, [&](auto i) { return trials[i].replication >= seeds; });
+    for (; runs > 0; --runs)
+    {
+        auto trial = trials[originals.at(repeated.size() % originals.size())];
+        trial.replication = seeds + repeated.size();
+        const auto seed = fmt::format("seed={}", scenario.seed + trial.replication);
+        trial.settings.push_back(seed);
+        trial.options += " --set " + seed;
+        trial.window = 0s;
+        repeated.push_back(trials.size());
+        trials.push_back(trial);
+    }
+}
+
 bool
 IsOfHealthyCluster(const MetricInfo& metric)
 {
@@ -393,8 +421,7 @@ PlanReview(const std::vector<ReviewInput>& inputs, const ReviewOptions& options)
 {
     std::vector<Scenario> written;
     std::ranges::transform(inputs, std::back_inserter(written), [](const auto& input) {
-        auto settings = input.settings;
-        return ReadAddingRate(input.read, settings);
+        return input.read(input.settings);
     });
     Review review{{}, ObjectivesOf(written, options.objectives), options.replications};
     AddImpliedSurvival(review.objectives);
@@ -412,7 +439,7 @@ PlanReview(const std::vector<ReviewInput>& inputs, const ReviewOptions& options)
         rates.insert(written[i].failureRates.begin(), written[i].failureRates.end());
         rates.merge(MissingRates(rates, written, inputs[i].file));
         review.layouts.push_back({inputs[i], written[i], scenario, LayoutFailures(scenario)});
-        LayoutPlanner(review.layouts.back(), review).Plan(options.pairs);
+        LayoutPlanner(review.layouts.back(), review).Plan(options);
     }
     review.judges = std::ranges::any_of(review.objectives, [](const Objective& each) {
         return each.metric.group == metric_group::SAFETY;

@@ -18,10 +18,11 @@ struct ReviewInput
 
 struct ReviewOptions
 {
-    std::vector<std::string> objectives;
-    std::vector<std::string> failureRates; //!< KIND=PER_YEAR,REPAIR
-    std::string pairs = "survived";        //!< The double failures to simulate, or "none" or "all".
+    std::vector<std::string> objectives = {};
+    std::vector<std::string> failureRates = {}; //!< KIND=PER_YEAR,REPAIR
+    std::string pairs = "survived"; //!< The double failures to simulate, or "none" or "all".
     std::size_t replications = 1;
+    std::optional<FailureKind::Id> only = {}; //!< The one kind of failure to simulate.
 };
 
 /// One run.
@@ -56,6 +57,14 @@ struct ReviewedLayout
     std::vector<ReviewTrial> trials = {};
     FailureCase healthy = {};
     std::vector<std::vector<FailureCase>> cases = {}; //!< For each of FailureKinds.
+    /// For each kind of single failure, the trials that repeat its failovers with further seeds.
+    std::array<std::vector<std::size_t>, FailureKind::SINGLES> repetitions = {};
+
+    /// The trials of a kind of single failure that is survived after a failover, with their repetitions.
+    std::vector<std::size_t> FailoversOf(std::size_t kind) const;
+
+    /// Plan further runs of those failovers, each in turn.
+    void RepeatFailovers(std::size_t kind, std::size_t runs);
 
     /// Whether the quorum remains, and every run ended with a leader. After a single failure, some API
     /// server must also reach that leader. Double failures are only about etcd.

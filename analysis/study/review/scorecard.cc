@@ -9,9 +9,33 @@ namespace etcdlab::study
 namespace
 {
 
-MatrixCell
-CellOfCases(const ReviewedLayout& layout, const std::vector<FailureCase>& cases)
+constexpr std::size_t MAX_REPETITIONS = 1000; //!< Of one kind of failure.
+
+/// If the worst trial of a kind is a failover, the one like it whose outage is the 90th percentile.
+std::size_t
+TypicalOfWorst(const ReviewedLayout& layout, std::size_t kind, std::size_t worst)
 {
+    auto alike = layout.FailoversOf(kind);
+    if (std::ranges::count(alike, worst) == 0)
+    {
+        return worst;
+    }
+    const auto& effect = layout.trials[worst].effect;
+    std::erase_if(alike, [&](auto i) {
+        const auto& other = layout.trials[i].effect;
+        return other.outcome != effect.outcome || other.cutOff.size() != effect.cutOff.size();
+    });
+    std::vector<Reading> outages;
+    std::ranges::transform(alike, std::back_inserter(outages), [&layout](auto i) {
+        return Reading{layout.trials[i].effect.outageMs};
+    });
+    return alike[PercentileOf(outages, {}).index];
+}
+
+MatrixCell
+CellOfKind(const ReviewedLayout& layout, std::size_t kind)
+{
+    const auto& cases = layout.cases[kind];
     MatrixCell cell{{cases.size()}};
     std::set<std::size_t> runs;
     for (const auto& each : cases)
@@ -29,6 +53,11 @@ CellOfCases(const ReviewedLayout& layout, const std::vector<FailureCase>& cases)
         }
     }
     cell.runs = runs.size();
+    if (kind < FailureKind::SINGLES && !layout.repetitions.at(kind).empty())
+    {
+        cell.runs += layout.repetitions.at(kind).size();
+        cell.worst = TypicalOfWorst(layout, kind, cell.worst.value());
+    }
     return cell;
 }
 
@@ -38,9 +67,9 @@ ResultsOfLayout(const ReviewedLayout& layout, std::size_t replications)
     LayoutResults results;
     std::vector<SurvivalCount> counts;
     counts.reserve(layout.cases.size());
-    for (const auto& cases : layout.cases)
+    for (std::size_t kind = 0; kind < layout.cases.size(); ++kind)
     {
-        counts.push_back(results.cells.emplace_back(CellOfCases(layout, cases)).count);
+        counts.push_back(results.cells.emplace_back(CellOfKind(layout, kind)).count);
     }
     if (!layout.scenario.failureRates.empty())
     {
@@ -89,47 +118,147 @@ EmptyScores(const Review& review)
     return scores;
 }
 
-/// @param scores gets the worst reading of each seed, unless the metric is one of the whole layout
-ScoreValue
-ValueOfScore(const ReviewedLayout& layout, const MetricInfo& metric, Runs& scores)
+/// The readings of one metric in the trials of a layout.
+class ScoreReader
 {
-    ScoreValue value;
-    const bool isHealthy = IsOfHealthyCluster(metric);
-    auto trials = isHealthy ? layout.healthy.trials : std::vector<std::size_t>();
-    for (std::size_t kind = 0; kind < FailureKind::SINGLES && !isHealthy; ++kind)
+  public:
+    ScoreReader(const ReviewedLayout& layout, const Score& score)
+        : m_layout(layout),
+          m_metric(score.metric),
+          m_objective(score.objective)
     {
-        for (const auto& each : layout.cases[kind])
+    }
+
+    /// @param scores gets what verdicts compare, unless the metric is one of the whole layout
+    ScoreValue Read(Runs& scores) const
+    {
+        if (!m_metric.path.starts_with('/'))
         {
-            const bool counts = layout.Survives(each) || metric.source == MetricSource::QUORUM;
-            trials.insert(trials.end(),
-                          each.trials.begin(),
-                          counts ? each.trials.end() : each.trials.begin());
-            value.ifSurvived |= !counts;
+            return {.worst = WorstReading(ReadingsIn(scores, m_metric), m_metric)};
         }
+        return IsOfHealthyCluster(m_metric) ? ReadHealthy(scores) : ReadFailures(scores);
     }
-    std::erase_if(trials,
-                  [&](auto i) { return !layout.trials[i].effect.readings.contains(metric.path); });
-    const auto readingOf = [&](auto i) { return layout.trials[i].effect.readings.at(metric.path); };
-    const auto badness = [&metric](const Reading& each) { return Badness(each, metric); };
-    std::ranges::sort(trials, {}, [&](auto i) { return std::pair(badness(readingOf(i)), i); });
-    for (const auto i : trials)
+
+    /// The kind of failure whose failovers are worst, if they decide the metric.
+    std::optional<WorstGroup> WorstFailovers() const
     {
-        auto& byPath = scores[layout.trials[i].replication].byPath;
-        auto& worst = byPath.try_emplace(metric.path, readingOf(i)).first->second;
-        worst = WorstReading({readingOf(i), worst}, metric).value();
-        value.trial = i;
+        std::vector<std::vector<Reading>> kinds(FailureKind::SINGLES);
+        for (std::size_t kind = 0; kind < kinds.size(); ++kind)
+        {
+            for (const auto i : RandomTrials(kind))
+            {
+                kinds[kind].push_back(*At(i));
+            }
+        }
+        return WorstGroupOf(kinds, m_metric, m_objective);
     }
-    const auto bySeed = ReadingsIn(scores, metric);
-    value.worst = WorstReading(bySeed, metric);
-    value.ifSurvived &= value.worst.has_value();
-    if (value.worst)
+
+  private:
+    const Reading* At(std::size_t trial) const
     {
-        value.best = (isHealthy && value.trial ? readingOf(trials.front())
-                                               : std::ranges::min(bySeed, {}, badness))
-                         .value;
+        const auto& readings = m_layout.trials[trial].effect.readings;
+        const auto found = readings.find(m_metric.path);
+        return found == readings.end() ? nullptr : &found->second;
     }
-    return value;
-}
+
+    /// A latency needs no repetitions: another trial of the same failure has the successor as its leader.
+    std::vector<std::size_t> RandomTrials(std::size_t kind) const
+    {
+        if (m_metric.source == MetricSource::LATENCY || IsOfHealthyCluster(m_metric))
+        {
+            return {};
+        }
+        auto trials = m_layout.FailoversOf(kind);
+        std::erase_if(trials, [this](auto i) {
+            return At(i) == nullptr || !At(i)->isRandom || !At(i)->IsBounded();
+        });
+        return trials;
+    }
+
+    ScoreValue ReadHealthy(Runs& scores) const
+    {
+        std::map<std::string, Runs> byLeader;
+        std::map<std::size_t, Runs> bySeed;
+        const auto& members = m_layout.scenario.topology.members;
+        const auto& trials = m_layout.healthy.trials; // Each member has as many, in their order.
+        for (std::size_t n = 0; n < trials.size(); ++n)
+        {
+            const auto& leader = members[n * members.size() / trials.size()];
+            const auto& stated = m_layout.written.leader;
+            if (const auto* reading = At(trials[n]))
+            {
+                byLeader[leader][n].byPath[m_metric.path] = *reading;
+                if (stated.empty() || stated == leader)
+                {
+                    bySeed[m_layout.trials[trials[n]].replication][n] = byLeader[leader][n];
+                }
+            }
+        }
+        for (const auto& [replication, runs] : bySeed)
+        {
+            scores[replication].byPath[m_metric.path] = MeanIn(runs, m_metric).value();
+        }
+        std::vector<Reading> means;
+        std::ranges::transform(byLeader, std::back_inserter(means), [this](const auto& each) {
+            return MeanIn(each.second, m_metric).value();
+        });
+        if (means.empty())
+        {
+            return {};
+        }
+        const auto badness = [this](const Reading& each) { return Badness(each, m_metric); };
+        return {.worst = WorstReading(means, m_metric),
+                .best = std::ranges::min(means, {}, badness).value,
+                .mean = MeanIn(scores, m_metric)};
+    }
+
+    /// The value is one over all seeds, so it counts as the first one's, with its own interval.
+    ScoreValue ReadFailures(Runs& scores) const
+    {
+        ScoreValue value;
+        const auto consider = [&](Reading reading, std::size_t trial) {
+            reading.isRandom = false;
+            if (!value.worst || Badness(reading, m_metric) >= Badness(*value.worst, m_metric))
+            {
+                value.worst = reading;
+                value.trial = trial;
+            }
+        };
+        for (std::size_t kind = 0; kind < FailureKind::SINGLES; ++kind)
+        {
+            const auto random = RandomTrials(kind);
+            for (const auto& each : m_layout.cases[kind])
+            {
+                const bool counts =
+                    m_layout.Survives(each) || m_metric.source == MetricSource::QUORUM;
+                value.ifSurvived |= !counts;
+                for (const auto i : each.trials)
+                {
+                    if (counts && At(i) != nullptr && std::ranges::count(random, i) == 0)
+                    {
+                        consider(*At(i), i);
+                    }
+                }
+            }
+        }
+        if (const auto worst = WorstFailovers())
+        {
+            value.failovers = worst->percentile;
+            consider(worst->percentile.reading,
+                     RandomTrials(worst->group)[worst->percentile.index]);
+        }
+        value.ifSurvived &= value.worst.has_value();
+        if (value.worst)
+        {
+            scores[0].byPath[m_metric.path] = *value.worst;
+        }
+        return value;
+    }
+
+    const ReviewedLayout& m_layout;
+    const MetricInfo& m_metric;
+    const std::optional<Objective>& m_objective;
+};
 
 /// A score that leaves out failures is at best as good as that of a layout which survives more kinds.
 Runs
@@ -162,7 +291,9 @@ bool
 Score::IsMissedBy(std::size_t layout) const
 {
     const auto& worst = values[layout].worst;
-    return objective && !(worst && objective->IsMetBy(*worst));
+    const auto& failovers = values[layout].failovers;
+    return objective &&
+           !(worst && objective->IsMetBy(*worst) && (!failovers || failovers->Meets(*objective)));
 }
 
 Scorecard::Scorecard(const Review& review)
@@ -173,7 +304,7 @@ Scorecard::Scorecard(const Review& review)
         auto& results = layouts.emplace_back(ResultsOfLayout(layout, review.replications));
         for (auto& score : scores)
         {
-            score.values.push_back(ValueOfScore(layout, score.metric, results.scores));
+            score.values.push_back(ScoreReader(layout, score).Read(results.scores));
         }
     }
     std::erase_if(scores, [](const Score& score) {
@@ -209,6 +340,34 @@ Scorecard::IsBest(std::size_t layout, std::size_t score) const
         outcomes.insert(Compare(other, layout).contrasts[score].outcome);
     }
     return outcomes.contains(Contrast::BETTER) && !outcomes.contains(Contrast::WORSE);
+}
+
+bool
+AddRepetitions(Review& review)
+{
+    bool added = false;
+    for (auto& layout : review.layouts)
+    {
+        std::map<std::size_t, std::size_t> missing; // by kind
+        for (const auto& score : EmptyScores(review))
+        {
+            if (const auto worst = ScoreReader(layout, score).WorstFailovers();
+                worst && worst->missingRuns > 0)
+            {
+                missing[worst->group] = std::max(missing[worst->group], worst->missingRuns);
+            }
+        }
+        for (const auto& [kind, runs] : missing)
+        {
+            // Some runs may lack a score's random part, so there is a limit.
+            if (layout.repetitions.at(kind).size() < MAX_REPETITIONS)
+            {
+                layout.RepeatFailovers(kind, runs);
+                added = true;
+            }
+        }
+    }
+    return added;
 }
 
 } // namespace etcdlab::study

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The results of a review: the worst case in each cell of the failure matrix, and in each score.
+// The results of a review: the worst case in each cell of the failure matrix, and in each score. In place of the
+// worst failover there is the 90th percentile.
 #pragma once
 
 #include "analysis/study/metrics/verdict.h"
 #include "analysis/study/review/expected-downtime.h"
+#include "analysis/study/review/percentile.h"
 
 namespace etcdlab::study
 {
@@ -19,8 +21,10 @@ struct MatrixCell
 struct ScoreValue
 {
     std::optional<Reading> worst = {}; //!< Unset if no run has the metric.
-    double best =
-        0; //!< Over the leaders if the cluster is healthy, and otherwise over each seed's worst.
+    /// Of the healthy cluster: the value with the best leader, and the one that `run` gives.
+    std::optional<double> best = {};
+    std::optional<Reading> mean = {};
+    std::optional<Percentile> failovers = {}; //!< Of the worst kind, if any decides the metric.
     std::optional<std::size_t> trial = {};
     bool ifSurvived = false; //!< Whether it leaves out failures that are not survived.
 };
@@ -59,5 +63,9 @@ struct Scorecard
     /// Whether a layout is clearly better than another one in a score, and clearly worse than none.
     bool IsBest(std::size_t layout, std::size_t score) const;
 };
+
+/// Plan the further runs of failovers that the scores need. Simulate them, and call it again until it adds none.
+/// @param review with the effects of all its trials  @return whether it added any
+bool AddRepetitions(Review& review);
 
 } // namespace etcdlab::study

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/sweep/run-row.h"
 
+#include "analysis/results/files/result-files.h"
 #include "analysis/study/metrics/readings.h"
 #include "helper/scenario/document.h"
 
@@ -96,6 +97,12 @@ TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, 
         {
             continue;
         }
+        if (figures.summary.contains("mean_over_leaders"))
+        {
+            row.metrics[i] = Json(figures.summary["mean_over_leaders"])
+                                 .value(KeyOfMetric(metrics[i].path.text), Json());
+            continue;
+        }
         const auto known =
             std::ranges::find(MetricTable(), metrics[i].path.text, &MetricInfo::path);
         if (known != MetricTable().end() && !HasValue(figures.summary, *known))
@@ -111,6 +118,45 @@ TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, 
         catch (const std::runtime_error& error)
         {
             row.empty[i] = {RunStatus::OK, error.what()};
+        }
+    }
+}
+
+void
+TakeMeansOverLeaders(const std::vector<SweepMetric>& metrics,
+                     const std::vector<RunResult>& runs,
+                     RunRow& row)
+{
+    std::vector<RunRow> rows;
+    for (const auto& run : runs)
+    {
+        auto summary = MakeSummary(run, QuantilesOf(metrics));
+        summary.facts.leaders.clear();
+        const auto files = ResultFiles(run);
+        TakeMetrics(metrics, {SummaryJson(summary), files}, rows.emplace_back());
+    }
+    for (std::size_t i = 0; i < metrics.size(); ++i)
+    {
+        WeightedReadings numbers;
+        Json other; // A text such as "failed" outweighs any number.
+        for (std::size_t leader = 0; leader < rows.size(); ++leader)
+        {
+            const auto& cell = rows[leader].metrics[i];
+            if (cell.is_number())
+            {
+                numbers.emplace_back(Reading{cell.get<double>()},
+                                     runs[0].facts.leaders[leader].Weight());
+            }
+            other = other.is_null() && !cell.is_number() ? cell : other;
+        }
+        if (other.is_null() && numbers.empty())
+        {
+            row.empty[i] = rows[0].empty.at(i);
+        }
+        else
+        {
+            row.metrics[i] =
+                other.is_null() ? Json(SixDecimals(MeanOfReadings(numbers).value)) : other;
         }
     }
 }

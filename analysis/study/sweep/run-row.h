@@ -58,8 +58,13 @@ std::optional<double> RuleMetric(const SweepPlan& plan, const RunRow& row);
 std::vector<std::string> QuantilesOf(const std::vector<SweepMetric>& metrics);
 
 /// Fill the cells that are empty without a reason: with numbers, texts, true or false, or with the
-/// reason why the run has none.
+/// reason why the run has none. If it stands for several leaders, only their recorded means will do.
 void TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figures, RunRow& row);
+
+/// Fill all cells from the results of RunEveryLeader. A number is the mean over the leaders that have it.
+void TakeMeansOverLeaders(const std::vector<SweepMetric>& metrics,
+                          const std::vector<RunResult>& runs,
+                          RunRow& row);
 
 /// The codes in a cell of the column `warnings`. Rows of earlier releases have null there.
 std::vector<std::string> WarningCodesIn(const nlohmann::json& cell);

@@ -147,7 +147,7 @@ ContendersAt(const ReportedSweep& sweep,
     std::erase_if(all, [](const Contender& each) { return each.runs.empty(); });
     if (!all.empty() && all.front().keys == VARIED_FAULT)
     {
-        ExcludeHealthyLatency(all);
+        ShareHealthyLatency(all);
     }
     return all;
 }

@@ -9,6 +9,7 @@
 #include "analysis/results/outages/outages.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/batch/progress.h"
+#include "analysis/study/leaders/every-leader.h"
 #include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/possible-figures.h"
 #include "helper/scenario/checks.h"
@@ -61,6 +62,21 @@ CheckInputFiles(const Sweep& sweep, std::size_t point)
     }
 }
 
+FurtherMetrics
+FurtherMetricsOf(const SweepPlan& plan)
+{
+    FurtherMetrics further{.quantiles = QuantilesOf(plan.metrics)};
+    if (plan.keepsFigures) // These are those that people add most often.
+    {
+        further.quantiles.insert(further.quantiles.end(), {"p95", "p99.9"});
+    }
+    for (const auto& metric : plan.metrics)
+    {
+        further.metrics.push_back(MetricAtPath(metric.path.text, metric.name));
+    }
+    return further;
+}
+
 RunRow
 SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
 {
@@ -69,15 +85,12 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
     {
         const auto scenario = sweep.ScenarioOf(run);
         row.scenario = output::HashOf(EffectiveScenario(scenario));
-        const auto result =
-            (NeedsSamples(sweep.plan) ? simulator.runWithSamples : simulator.run)(scenario);
+        const auto further = FurtherMetricsOf(sweep.plan);
+        const auto runs = RunEveryLeader(
+            scenario, NeedsSamples(sweep.plan) ? simulator.runWithSamples : simulator.run, further);
+        const auto& result = runs.front();
         CheckInputFiles(sweep, run.point);
-        auto quantiles = QuantilesOf(sweep.plan.metrics);
-        if (sweep.plan.keepsFigures)
-        {
-            quantiles.insert(quantiles.end(), {"p95", "p99.9"}); // those that people add most often
-        }
-        const auto summary = MakeSummary(result, quantiles);
+        const auto summary = MakeSummary(result, further.quantiles);
         if (summary.ok == 0 &&
             !scenario.HasScheduledEvents()) // Otherwise it is the worst case of a fault.
         {
@@ -86,7 +99,7 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
         std::vector<std::string> codes;
         std::ranges::transform(summary.facts.warnings, std::back_inserter(codes), &Warning::code);
         codes.erase(std::unique(codes.begin(), codes.end()), codes.end());
-        if (summary.failed > 0)
+        if (AveragedOverLeaders(summary).failed + summary.failed > 0)
         {
             codes.emplace_back("failed-requests");
         }
@@ -101,7 +114,14 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
         {
             row.kept["summary.json"] = EncodeJson(figures.summary);
         }
-        TakeMetrics(sweep.plan.metrics, figures, row);
+        if (runs.size() > 1)
+        {
+            TakeMeansOverLeaders(sweep.plan.metrics, runs, row);
+        }
+        else
+        {
+            TakeMetrics(sweep.plan.metrics, figures, row);
+        }
         for (const auto& name : sweep.plan.keep)
         {
             if (const auto file = files.find(name); file != files.end())

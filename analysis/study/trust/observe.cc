@@ -179,7 +179,7 @@ Observatory::LeaderLosses(const Scenario& scenario)
 const std::vector<LeaderLoss>&
 Observatory::LeaderLosses(const std::string& version)
 {
-    return LeaderLosses(Read({"leader-loss", "lan", {"member.version=" + version}}));
+    return LeaderLosses(Read({"leader-loss", "reference-lan", {"member.version=" + version}}));
 }
 
 std::vector<Leadership>

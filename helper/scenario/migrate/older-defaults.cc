@@ -7,7 +7,6 @@
 #include <boost/algorithm/string/split.hpp>
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace etcdlab
@@ -35,14 +34,12 @@ OlderDefaults()
         {{0, 2, 0}, "/random_faults", "/since", "warmup"},
         // A link took nothing from default_link.
         {{0, 2, 0}, "/links/*", "/rate", "1Gbps"},
-        {{0, 2, 0}, "/links/*", "/queue", "10240p"},
         {{0, 2, 0}, "/links/*", "/loss", "0%"},
         {{0, 2, 0}, "/links/*", "/jitter", "0s"},
         {{0, 3, 0}, "", "/member/version", "3.4"},
         {{0, 3, 0}, "/kubernetes", "/version", "1.20"},
         {{0, 4, 0}, "", "/member/disk/profile", "ideal"},
         {{0, 4, 0}, "", "/member/cpu/profile", "ideal"},
-        {{0, 4, 0}, "", "/client/tls", false},
         {{0, 5, 0}, "/kubernetes", "/kubelet/api_rate", "5/s"},
         {{0, 5, 0}, "/kubernetes", "/kubelet/api_burst", 10},
         {{0, 5, 0}, "/kubernetes", "/kubelet/event_rate", "5/s"},
@@ -68,12 +65,6 @@ KeysOfPath(const std::string& path)
     boost::split(keys, path, boost::is_any_of("/"));
     keys.erase(keys.begin());
     return keys;
-}
-
-bool
-HasValue(const nlohmann::json& block, const char* key)
-{
-    return block.contains(key) && !block.at(key).is_null();
 }
 
 /// The objects that a scenario has at a place.
@@ -107,10 +98,10 @@ IsInherited(const nlohmann::json& scenario, const OlderDefault& older)
 
 /// Give a setting unless it is given, or something above it is no object: a profile's name, say.
 void
-GiveUnlessGiven(nlohmann::json& block, const OlderDefault& older)
+GiveUnlessGiven(nlohmann::json& block, const char* setting, const nlohmann::json& before)
 {
     auto* value = &block;
-    for (const auto& key : KeysOfPath(older.setting))
+    for (const auto& key : KeysOfPath(setting))
     {
         if (!value->is_object() && !value->is_null())
         {
@@ -120,7 +111,7 @@ GiveUnlessGiven(nlohmann::json& block, const OlderDefault& older)
     }
     if (value->is_null())
     {
-        *value = older.before;
+        *value = before;
     }
 }
 
@@ -139,7 +130,7 @@ AddOlderDefaults(nlohmann::json& scenario)
                 if (older.type == nullptr ||
                     (block->contains("type") && block->at("type") == older.type))
                 {
-                    GiveUnlessGiven(*block, older);
+                    GiveUnlessGiven(*block, older.setting, older.before);
                 }
             }
         }
@@ -147,21 +138,14 @@ AddOlderDefaults(nlohmann::json& scenario)
 }
 
 void
-KeepPrivateLinks(nlohmann::json& scenario)
+GiveOlderValue(nlohmann::json& scenario,
+               const char* blocks,
+               const char* setting,
+               const nlohmann::json& value)
 {
-    const auto has = [&scenario](const char* key) { return scenario.contains(key); };
-    if (!std::ranges::all_of(std::array{"accounting", "default_link", "member_overrides"}, has))
+    for (auto* block : BlocksAt(scenario, blocks))
     {
-        return;
-    }
-    for (auto* link : BlocksAt(scenario, "/links/*"))
-    {
-        const auto gives = [link](const char* key) { return HasValue(*link, key); };
-        if (std::ranges::all_of(std::array{"delay", "rate", "queue", "loss", "jitter"}, gives) &&
-            !gives("shared"))
-        {
-            (*link)["shared"] = false;
-        }
+        GiveUnlessGiven(*block, setting, value);
     }
 }
 
@@ -191,20 +175,10 @@ HasEtcdOfKubernetes(const nlohmann::json& scenario, const std::string& version)
 }
 
 bool
-HasAutomaticLengths(const nlohmann::json& scenario)
+HasOlderDefaults(const std::string& release)
 {
-    const auto release = NamedRelease(scenario);
-    return !release || *release > Release{0, 5, 0};
-}
-
-bool
-HasDefaultLoad(const nlohmann::json& scenario)
-{
-    const auto release = NamedRelease(scenario);
-    const auto workload = scenario.value("workload", nlohmann::json());
-    return (!release || *release > Release{0, 6, 0}) &&
-           std::ranges::none_of(std::array{"rate", "concurrency", "think_time", "count"},
-                                [&workload](const char* key) { return HasValue(workload, key); });
+    const auto named = ReleaseIn(release);
+    return named && *named <= Release{0, 6, 0};
 }
 
 std::vector<std::string>

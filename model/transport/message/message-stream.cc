@@ -27,7 +27,9 @@ MessageStream::MessageStream(std::shared_ptr<MessageContext> context,
       m_segment(path.hops.empty() ? m_context->config.loopbackSegmentSize
                                   : m_context->config.segmentSize),
       m_nagle(options.nagle),
-      m_hasLine(std::ranges::any_of(path.hops, [](const auto& hop) { return hop.link->IsLine(); })),
+      m_hasLine(std::ranges::any_of(
+          path.hops,
+          [](const auto& hop) { return hop.link->IsLine() && !hop.link->IsDefaultInterface(); })),
       m_userTimeout(options.userTimeout),
       m_window(m_context->config, m_segment),
       m_timeout(m_context->config)
@@ -307,6 +309,11 @@ MessageStream::Forward(MessageBurst& burst)
     {
         const auto keep = shared_from_this(); // the lost burst lets go of it
         Lose(MessageBurstPtr(&burst), passage);
+        return;
+    }
+    if (link->IsDefaultInterface() && passage.arrival == now)
+    {
+        Travel(burst);
         return;
     }
     ScheduleArrival(m_path, passage.arrival - now, &burst);

@@ -23,7 +23,8 @@ constexpr std::uint32_t ACKNOWLEDGEMENT = 52; //!< IP 20, TCP 20, timestamps 12
 
 MessageLink::MessageLink(NodePair names, const LinkConfig& settings)
     : Link(std::move(names), settings),
-      m_random(ns3::Create<RandomStream>())
+      m_random(ns3::Create<RandomStream>()),
+      m_queueLength(config.QueueLength())
 {
     for (const std::size_t end : {0, 1})
     {
@@ -149,7 +150,7 @@ MessageLink::Room(const Direction& direction, const Packets& packets, Duration n
         static_cast<std::uint64_t>(static_cast<double>((direction.free - now).count()) *
                                    static_cast<double>(direction.rate) / (8e9 * FULL_PACKET));
     return static_cast<std::uint32_t>(
-        std::min<std::uint64_t>(packets.count, config.queue - std::min(queued, config.queue)));
+        std::min<std::uint64_t>(packets.count, m_queueLength - std::min(queued, m_queueLength)));
 }
 
 void
@@ -163,6 +164,16 @@ MessageLink::DrawLost(Direction& direction, std::uint32_t packets, Passage& pass
             ++direction.lostByChance;
         }
     }
+}
+
+/// The link that follows sends an outgoing run at the same time. An incoming run is here with its last
+/// packet, so the interface has been receiving it already: only a backlog beyond one run delays it.
+Duration
+MessageLink::HandOn(std::size_t index, Duration start, Duration now)
+{
+    Direction& direction = m_directions[index];
+    direction.longestRun = std::max(direction.longestRun, direction.free - start);
+    return index == 0 ? start : std::max(now, direction.free - direction.longestRun);
 }
 
 MessageLink::Passage
@@ -207,9 +218,10 @@ MessageLink::Pass(std::size_t index, const Packets& packets, Duration now, bool 
     }
     else if (sent.count > 0)
     {
-        direction.lastArrival =
-            std::max(direction.free + direction.delay + Jitter(direction, sent.count),
-                     direction.lastArrival);
+        const auto arrival = m_isDefaultInterface
+                                 ? HandOn(index, start, now)
+                                 : direction.free + direction.delay + Jitter(direction, sent.count);
+        direction.lastArrival = std::max(arrival, direction.lastArrival);
         DrawLost(direction, sent.count, passage);
     }
     for (auto place = sent.count; place < packets.count; ++place)
@@ -255,6 +267,10 @@ MessageLink::QueueAcknowledgements(
     std::size_t index, std::uint32_t count, Duration at, Duration now, TrafficClass traffic)
 {
     Direction& direction = m_directions[index];
+    if (m_isDefaultInterface) // They are too small to be worth counting.
+    {
+        return at < now ? at : std::max(at, direction.lastArrival);
+    }
     const auto takes = Transmission(direction, ACKNOWLEDGEMENT + PPP_HEADER);
     const auto start = std::max(now, direction.free);
     const auto sent = (at < now ? at : std::max(at, start)) + takes;
@@ -266,8 +282,9 @@ MessageLink::QueueAcknowledgements(
 }
 
 void
-MessageLink::SetMeters(std::array<LineMeter, 2>& meters)
+MessageLink::MakeLine(std::array<LineMeter, 2>& meters, bool isDefaultInterface)
 {
+    m_isDefaultInterface = isDefaultInterface;
     m_meters = &meters;
 }
 
@@ -279,7 +296,7 @@ MessageLine::MessageLine(const LineConfig& settings)
     {
         throw std::invalid_argument("the transport \"message\" has only drop-tail queues");
     }
-    link.SetMeters(meters);
+    link.MakeLine(meters, settings.isDefaultInterface);
 }
 
 void

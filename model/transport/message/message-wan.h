@@ -75,11 +75,16 @@ class MessageLink : public Link
                                    TrafficClass traffic);
 
     /// Make it the link of a line, which has no delay. The meters must outlive it.
-    void SetMeters(std::array<LineMeter, 2>& meters);
+    void MakeLine(std::array<LineMeter, 2>& meters, bool isDefaultInterface);
 
     bool IsLine() const
     {
         return m_meters != nullptr;
+    }
+
+    bool IsDefaultInterface() const
+    {
+        return m_isDefaultInterface;
     }
 
     /// Whether what is sent now may be lost.
@@ -98,6 +103,7 @@ class MessageLink : public Link
         std::uint64_t rate = 0;
         Duration free{0};        //!< when the device has sent all that it has
         Duration lastArrival{0}; //!< of the last packet sent
+        Duration longestRun{0};  //!< Of a default interface: its longest transmission so far.
         Duration changed{0};     //!< when `down` last changed
         bool down = false;
         LinkCount count;
@@ -109,6 +115,8 @@ class MessageLink : public Link
     Duration Jitter(const Direction& direction, std::uint32_t packets) const;
     /// How many of these packets fit into the device's queue.
     std::uint32_t Room(const Direction& direction, const Packets& packets, Duration now) const;
+    /// When a default interface hands on the run that it sends from `start`.
+    Duration HandOn(std::size_t index, Duration start, Duration now);
     static void DrawLost(Direction& direction, std::uint32_t packets, Passage& passage);
 
     std::array<Direction, 2> m_directions;
@@ -116,6 +124,8 @@ class MessageLink : public Link
     std::unique_ptr<Distribution> m_jitters;
     std::uint64_t m_lost = 0;
     std::array<LineMeter, 2>* m_meters = nullptr;
+    bool m_isDefaultInterface = false;
+    std::uint64_t m_queueLength; //!< Packets.
 };
 
 /// A line with a drop-tail queue. It is a hop of its own in a path.

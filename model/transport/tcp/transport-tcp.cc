@@ -44,6 +44,11 @@ const bool transportTcpRegistered = TransportRegistry::Add(
     "tcp", "simulates every packet with ns-3's TCP/IP stack and CUBIC, the Linux default", [] {
         return Make(false);
     });
+// RunScenario chooses before it builds a world. Any other world gets packets, which are always right.
+const bool transportAutoRegistered = TransportRegistry::Add(
+    "auto",
+    "message, unless the scenario needs packets, or a run finds a link congested or very lossy",
+    [] { return Make(false); });
 const bool transportTcpBbrRegistered =
     TransportRegistry::Add("tcp-bbr",
                            "like tcp, but with BBR congestion control, which many cloud images use",

@@ -86,8 +86,8 @@ LinePacket::LinePacket(const ns3::Ptr<ns3::Packet>& packet)
         isSnapshot ? TrafficClass::SNAPSHOTS : TrafficClassOf(std::min(portAt(8), portAt(10)));
 }
 
-Transmitter::Transmitter(const LinkConfig& config, LineMeter& meter)
-    : rate(config.rate),
+Transmitter::Transmitter(const LineConfig& config, LineMeter& meter)
+    : rate(config.link.rate),
       m_config(config),
       m_meter(meter)
 {
@@ -112,13 +112,13 @@ Transmitter::Send(const ns3::Ptr<LinePacket>& packet)
     if (!m_queue)
     {
         using Item = ns3::Ptr<const ns3::QueueDiscItem>;
-        m_queue = MakeQueueDisc(m_config.queueDiscipline, m_config.queue);
+        m_queue = MakeQueueDisc(m_config.link.queueDiscipline, m_config.link.QueueLength());
         m_queue->TraceConnectWithoutContext(
             "Drop", ns3::Callback<void, Item>([this](Item item) {
                 m_meter.Drop(static_cast<const LinePacket&>(*item).traffic, 1, Now());
             }));
     }
-    if (m_config.queueDiscipline == FQ_CODEL)
+    if (m_config.link.queueDiscipline == FQ_CODEL)
     {
         const auto next = static_cast<std::uint32_t>(m_flows.size());
         packet->flow = m_flows.try_emplace(packet->ends, next).first->second;
@@ -156,12 +156,12 @@ Transmitter::Transmit(LinePacket& packet, Duration queued)
     m_meter.Send(
         {packet.traffic, 1, static_cast<double>(bytes - PPP_BYTES), now - queued, now, m_free},
         now);
-    packet.Sent(m_free);
+    packet.Sent(m_config.isDefaultInterface ? now : m_free);
 }
 
 WanLine::WanLine(const LineConfig& settings)
     : Line(settings),
-      transmitters{{{config.link, meters[0]}, {config.link, meters[1]}}}
+      transmitters{{{config, meters[0]}, {config, meters[1]}}}
 {
 }
 

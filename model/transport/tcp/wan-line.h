@@ -49,7 +49,7 @@ class LinePacket : public ns3::QueueDiscItem
 class Transmitter
 {
   public:
-    Transmitter(const LinkConfig& config, LineMeter& meter);
+    Transmitter(const LineConfig& config, LineMeter& meter);
     ~Transmitter();
     Transmitter(const Transmitter&) = delete;
     Transmitter& operator=(const Transmitter&) = delete;
@@ -62,7 +62,7 @@ class Transmitter
     void Transmit(LinePacket& packet, Duration queued);
     void SendNextWhenFree();
 
-    const LinkConfig& m_config;
+    const LineConfig& m_config;
     LineMeter& m_meter;
     ns3::Ptr<ns3::QueueDisc> m_queue; //!< nullptr until a packet has to wait.
     Duration m_free{0};               //!< When the current transmission ends.

@@ -251,7 +251,8 @@ Ptr<PointToPointNetDevice>
 MakeDevice(const Ptr<Node>& node, const Ptr<WanChannel>& channel, const LinkConfig& config)
 {
     auto queue = CreateObject<DropTailQueue<Packet>>();
-    queue->SetMaxSize(QueueSize(QueueSizeUnit::PACKETS, static_cast<std::uint32_t>(config.queue)));
+    queue->SetMaxSize(
+        QueueSize(QueueSizeUnit::PACKETS, static_cast<std::uint32_t>(config.QueueLength())));
 
     auto errors = config.lossBurst > 1 ? LossesInRows::Make(config.lossBurst)
                                        : CreateObject<RateErrorModel>();

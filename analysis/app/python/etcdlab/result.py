@@ -23,6 +23,11 @@ def _metric_table() -> list[dict[str, Any]]:
     return list(json.loads(call(["list", "metrics", "--json"]))["result_metrics"])
 
 
+def _escaped(key: str) -> str:
+    """A key as part of a JSON pointer (RFC 6901)."""
+    return key.replace("~", "~0").replace("/", "~1")
+
+
 def metrics() -> pandas.DataFrame:
     """The table of metrics by name, with their labels, units and paths."""
     return pandas.DataFrame(_metric_table()).set_index("name")
@@ -46,17 +51,29 @@ class Result(Mapping[str, Any]):
 
     @functools.cached_property
     def metrics(self) -> dict[str, float]:
-        """Those of `etcdlab.metrics()` that the run has, as in `result.metrics["write_mean_ms"]`."""
+        """Those of `etcdlab.metrics()` that the run has, as in `result.metrics["write_mean_ms"]`.
+
+        They are means over the leaders if the scenario states none. The summary's own keys describe the slowest leader.
+        """
         found = {}
         for metric in _metric_table():
-            value: Any = self.summary
             with contextlib.suppress(KeyError):
-                for key in metric["path"].split("/")[1:]:
-                    value = value[key]
-                found[metric["name"]] = value
+                found[metric["name"]] = self.mean_at(metric["path"])
         for name, values in self.summary.get("metrics", {}).items():
-            found.update({f"{name}.{key}": each for key, each in values.items()})
+            found.update({f"{name}.{key}": self.mean_at(f"/metrics/{name}/{_escaped(key)}") for key in values})
         return found
+
+    def mean_at(self, path: str) -> Any:
+        """The value at a path such as "/latency_ms/put/all/p99", as the mean over the leaders if that is recorded."""
+        if means := self.summary.get("mean_over_leaders"):
+            name = next((metric["name"] for metric in _metric_table() if metric["path"] == path), path)
+            if name in means:
+                return means[name]
+        value: Any = self.summary
+        for part in path.split("/")[1:]:
+            key = part.replace("~1", "/").replace("~0", "~")
+            value = dict(enumerate(value))[int(key)] if isinstance(value, list) else value[key]
+        return value
 
     def table(self, name: str) -> pandas.DataFrame:
         """Any table of the run: "members", "pods", …"""

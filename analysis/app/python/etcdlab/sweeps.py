@@ -32,13 +32,7 @@ def _function_of(metric: Metric) -> Callable[[Result], Any]:
     text = metric
     if not text.startswith("/"):
         return lambda result: result.metrics[text]
-
-    def at_path(result: Result) -> Any:
-        value: Any = result.summary
-        for key in text.split("/")[1:]:
-            value = dict(enumerate(value))[int(key)] if isinstance(value, list) else value[key]
-        return value
-    return at_path
+    return lambda result: result.mean_at(text)
 
 
 def _add_grid(runs: pandas.DataFrame, before: str) -> None:

@@ -31,18 +31,27 @@ RealLoad::RealLoad(boost::asio::io_context& io,
                    const Scenario& scenario,
                    std::uint64_t client,
                    const std::vector<RealEndpoint>& endpoints)
-    : m_endpoints(io, scenario.client, endpoints, MakeRandom(scenario.seed, 2 * client)),
+    : m_endpoints(m_connections.emplace_back(
+          io, scenario.client, endpoints, MakeRandom(scenario.seed, 2 * client))),
       m_config(scenario.workload),
       m_workload(WorkloadRegistry::Make(
           m_config.type,
-          WorkloadContext{m_config, client, MakeRandom(scenario.seed, 2 * client + 1)}))
+          WorkloadContext{m_config, client, MakeRandom(scenario.seed, 2 * client + 1)})),
+      m_arrivals(m_config, MakeRandom(~scenario.seed, client))
 {
+    while (m_connections.size() < m_config.connections)
+    {
+        m_connections.emplace_back(io,
+                                   scenario.client,
+                                   endpoints,
+                                   MakeRandom(scenario.seed + m_connections.size(), 2 * client));
+    }
 }
 
 bool
 RealLoad::IsReady()
 {
-    if (!m_endpoints.AllReady())
+    if (!std::ranges::all_of(m_connections, &GrpcEndpoints::AllReady))
     {
         return false;
     }
@@ -93,8 +102,7 @@ RealLoad::IssueAtRate()
     Issue();
     if (m_issued < m_config.warmup + m_config.count)
     {
-        const auto offset = static_cast<double>(m_issued) / m_config.rate;
-        const auto due = m_begin + Duration(static_cast<std::int64_t>(offset * 1e9));
+        const auto due = m_begin + m_arrivals.Next();
         m_endpoints.Schedule(due - SteadyClock::now(), [this] { IssueAtRate(); });
     }
 }
@@ -113,11 +121,11 @@ RealLoad::Issue()
     record.write = !IsReadOnly(operation.request);
     record.serializable = IsSerializable(operation.request);
     record.start = SteadyClock::now();
-    m_endpoints.Call(operation.request,
-                     [this, record, request = operation.request](RealAnswer answer) mutable {
-                         record.answer = std::move(answer);
-                         Ended(std::move(record), request);
-                     });
+    m_connections[m_issued % m_connections.size()].Call(
+        operation.request, [this, record, request = operation.request](RealAnswer answer) mutable {
+            record.answer = std::move(answer);
+            Ended(std::move(record), request);
+        });
 }
 
 void

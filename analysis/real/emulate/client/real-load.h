@@ -5,10 +5,12 @@
 #include "analysis/real/emulate/client/grpc-endpoints.h"
 #include "analysis/real/emulate/client/real-watch.h"
 #include "helper/scenario/scenario.h"
+#include "model/workload/arrivals.h"
 #include "model/workload/workload.h"
 
 #include <boost/asio/io_context.hpp>
 
+#include <deque>
 #include <list>
 
 namespace etcdlab::real
@@ -56,9 +58,11 @@ class RealLoad
     void IssueAtRate();
     void Ended(RealRequest record, const Request& request);
 
-    GrpcEndpoints m_endpoints;
+    std::deque<GrpcEndpoints> m_connections; //!< Requests use them in turn.
+    GrpcEndpoints& m_endpoints;              //!< The first of them, which also has the watches.
     const WorkloadConfig& m_config;
     std::unique_ptr<Workload> m_workload;
+    Arrivals m_arrivals;
     std::list<RealWatch> m_watches;
     std::vector<RealRequest> m_requests;
     std::uint64_t m_issued = 0;

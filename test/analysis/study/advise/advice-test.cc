@@ -5,7 +5,6 @@
 #include "analysis/study/advise/advice.h"
 #include "analysis/study/advise/advise.h"
 #include "analysis/study/advise/choice-trials.h"
-#include "analysis/study/advise/kubernetes-outage.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/errors.h"
 #include "test/analysis/printed.h"
@@ -32,14 +31,28 @@ using namespace std::chrono_literals;
 
 const TimerFacts DEFAULT_TIMERS{100ms, 1s, 8ms, "a and b"};
 
+Runs
+RunsWith(const std::string& metric, const std::vector<double>& values)
+{
+    Runs runs;
+    for (const double value : values)
+    {
+        runs[runs.size()].byPath[MetricNamed(metric).path].value = value;
+    }
+    return runs;
+}
+
 Choice
-MakeChoice(const std::string& name, std::vector<double> means, const std::string& taken = "")
+MakeChoice(const std::string& name, const std::vector<double>& means, const std::string& taken = "")
 {
     Choice choice;
     choice.name = name;
     choice.simulated = true;
-    choice.leaders = {{"a", std::move(means)}};
-    choice.losses = {{"a", taken, {1.5}, {9}, {}, !taken.empty()}, {"b", "", {0.4, 0.6}, {8}}};
+    choice.metric = MetricNamed("write_mean_ms");
+    choice.runs = RunsWith("write_mean_ms", means);
+    choice.leaders = {{"a", choice.Mean()}};
+    choice.losses = {{"a", taken, RunsWith("longest_outage_ms", {1500}), {}, {}, !taken.empty()},
+                     {"b", "", RunsWith("longest_outage_ms", {400, 600})}};
     choice.sites = {{"a", "a", {"e1", "e2"}}, {"b", "b", {"e3"}}};
     choice.timers = DEFAULT_TIMERS;
     return choice;
@@ -71,21 +84,9 @@ TEST(Advice, WhatCouldChangeTheAnswerIsSimulatedBestFirst)
     }
     EXPECT_EQ(NextSteps(choices, {}), (Steps{{2, LOSSES}, {4, LOSSES}, {3, LOSSES}}));
     EXPECT_EQ(NextSteps(choices, {.also = {"0"}}), (Steps{{0, LEADERS}}));
-    choices[2].leaders[0].means = {20}; // slower than its formula: now 11.1 ms are near the best
+    choices[2].runs =
+        RunsWith("write_mean_ms", {20}); // slower than its formula: now 11.1 ms are near the best
     EXPECT_EQ(NextSteps(choices, {}), (Steps{{5, LEADERS}}));
-}
-
-TEST(Advice, TheSimulationConfirmsOrCorrectsTheFormula)
-{
-    const auto early = MakeChoice("a", {10});
-    const std::string text = "Best is it.";
-    EXPECT_EQ(report::AfterEarlyAnswer(text, early, MakeChoice("a", {10.02})),
-              "The simulation confirms this: 10.02 ms.");
-    const auto corrected = "The simulation corrects this. " + text;
-    EXPECT_EQ(report::AfterEarlyAnswer(text, early, MakeChoice("a", {10.2})), corrected);
-    auto other = MakeChoice("b", {10});
-    other.alternative = 1;
-    EXPECT_EQ(report::AfterEarlyAnswer(text, early, other), corrected);
 }
 
 TEST(Advice, SurvivalCountsBeforeLatency)
@@ -94,7 +95,7 @@ TEST(Advice, SurvivalCountsBeforeLatency)
                                    MakeChoice("fast", {5, 5}, "2 of 3 members"),
                                    MakeChoice("safe", {10, 12})};
     choices[0].failure = "no put succeeded";
-    choices[0].leaders.push_back({"b", {}}); // its runs failed
+    choices[0].leaders.push_back({"b"}); // its runs failed
     Rank(choices);
     EXPECT_EQ(choices[0].name, "safe");
     EXPECT_EQ(choices[2].name, "broken");
@@ -121,29 +122,25 @@ TEST(Advice, TwoSitesAreToldWhatAThirdWouldChange)
 }
 
 // Student's t with one degree of freedom is 12.706 at 97.5 %. "unsure" is 0 and 2 ms slower, 1 +- 12.7, which is nothing
-// certain; "slow" is 0.6 ms slower with either seed, which is. 5 % of 11 ms are 0.55 ms.
-TEST(Advice, TiesAreSaidToBeTiesAndOneSeedSaysNothing)
+// certain; "slow" is 0.6 ms slower with either seed, which is. 2 % of 11.2 ms are 0.224 ms.
+TEST(Advice, TiesAreThoseOfTheOneComparison)
 {
     const std::vector<Choice> two = {MakeChoice("best", {10, 12}),
-                                     MakeChoice("tie", {10.5, 12.5}),
+                                     MakeChoice("tie", {10.2, 12.2}),
                                      MakeChoice("slow", {10.6, 12.6}),
                                      MakeChoice("unsure", {10, 14})};
     EXPECT_NE(Printed(report::ChoicesDocument(two, {.replications = 2}, 4))
-                  .find("Equally good, within 5 %: tie.\n"
-                        "Slower, although with 2 runs the difference may be noise: unsure.\n"),
+                  .find("Equally good, within 2 %: tie.\n"
+                        "Not clearly slower: unsure.\n"),
               std::string::npos);
     EXPECT_EQ(report::AdviceJson(two, {})["choices"][1]["as_good"], true);
     EXPECT_EQ(report::AdviceJson(two, {})["choices"][2]["as_good"], false);
-    const std::vector<Choice> one = {MakeChoice("best", {1}), MakeChoice("slow", {17.9})};
-    EXPECT_NE(Printed(report::ChoicesDocument(one, {.replications = 1}, 2))
-                  .find("With one run each, differences in latency may be noise.\n"),
-              std::string::npos);
 }
 
 TEST(Advice, TheLeadersShareIsSaidAndSoAreTimersBeyondPublishedLimits)
 {
     auto choice = MakeChoice("a, b, c", {10});
-    choice.leaders.push_back({"c", {14}});
+    choice.leaders.push_back({"c", 14});
     choice.timers = {150ms, 1500ms, 149'500us, "a and c"};
     choice.trips = {{"a", "c", 149'500us}};
     const auto text = Printed(report::ChoicesDocument({choice}, {.replications = 1}, 1));
@@ -160,18 +157,10 @@ TEST(Advice, TheLeadersShareIsSaidAndSoAreTimersBeyondPublishedLimits)
     EXPECT_NE(text.find("A published limit is exceeded"), std::string::npos) << text;
 }
 
-// Two of three members are at a: etcd elects one of these two times out of three.
-TEST(Advice, EachMemberIsAsLikelyToLead)
-{
-    auto choice = MakeChoice("a x2, b", {3});
-    choice.leaders = {{"a", {3}, 2}, {"b", {12}, 1}};
-    EXPECT_DOUBLE_EQ(choice.Mean(), 6);
-}
-
 TEST(Advice, SaysHowLongWithWhomIfAMeanSaysNothing)
 {
     auto choice = MakeChoice("dc1, dc2, w", {3});
-    choice.leaders = {{"dc1", {3}}, {"w", {81}}, {"dc2", {3.5}}};
+    choice.leaders = {{"dc1", 3}, {"w", 81}, {"dc2", 3.5}};
     EXPECT_EQ(FirstLine(Printed(report::ChoicesDocument({choice}, {}, 1))),
               "The best choice is dc1, dc2, w: mean put latency is 3.0 to 3.5 ms with the leader "
               "at dc1 or dc2 (2 of 3 elections) or 81.0 ms with the leader at w (1 of 3), and "
@@ -208,33 +197,20 @@ TEST(Advice, IsDataToo)
     EXPECT_EQ(json["choices"][0]["losses"]["b"]["longest_pause_s"], 0.6);
 }
 
-TEST(KubernetesOutage, IsATakeoverIfTheLeasesAreLost)
-{
-    const kube::LeaseTimers kubeadm{15s, 10s, 2s};
-    EXPECT_EQ(KubernetesOutage({2s, true}, kubeadm), 18500ms);
-    EXPECT_EQ(KubernetesOutage({2s, true}, {137s, 107s, 26s}), 164500ms);
-    EXPECT_EQ(KubernetesOutage({2s, true, 10s}, kubeadm), 27s);
-    EXPECT_EQ(KubernetesOutage({100s, true}, kubeadm), 100s);
-    EXPECT_EQ(KubernetesOutage({2s, false}, kubeadm), 2s);
-    EXPECT_EQ(KubernetesOutage({2s, false, 5s}, kubeadm), 5s);
-    EXPECT_EQ(KubernetesOutage({12s, false}, kubeadm), 26s) << "the holders exit";
-}
-
-TEST(KubernetesOutage, IsReportedOnlyForLossesThatHaveAnEstimate)
+TEST(KubernetesOutage, IsReportedOnlyForLossesThatWereSimulatedWithIt)
 {
     auto choice = MakeChoice("a, b", {3});
-    choice.sites[0].apiServers = {"e1"};
+    choice.losses[0].withKubernetes = RunsWith("disrupted_s", {18.125});
+    choice.losses[1].withKubernetes = RunsWith("disrupted_s", {0.5});
     const auto json = [&choice] { return report::AdviceJson({choice}, {})["choices"][0]; };
-    EXPECT_EQ(json()["losses"]["a"]["kubernetes_outage_s"], 18.125); // 15 + 2 + 3/4 of 1.5
+    EXPECT_EQ(json()["losses"]["a"]["kubernetes_outage_s"], 18.125);
     EXPECT_EQ(json()["losses"]["b"]["kubernetes_outage_s"], 0.5);
     EXPECT_TRUE(json()
                     .value("kubernetes", "")
                     .starts_with("Kubernetes works again about 18 s after a is lost."));
-    choice.losses[0].takes = "2 of 3 members";
-    choice.losses[1].stall.reset();
+    choice.losses[0].withKubernetes.clear();
     EXPECT_FALSE(json().contains("kubernetes"));
     EXPECT_FALSE(json()["losses"]["a"].contains("kubernetes_outage_s"));
-    EXPECT_FALSE(json()["losses"]["b"].contains("kubernetes_outage_s"));
 }
 
 TEST(AdvicePlan, HasTheChoicesOfASweepAndNothingElse)

@@ -115,11 +115,11 @@ TEST(Placements, MembersMayBeLostOneByOne)
     auto scenario = ReadScenarioText(R"({"default_link": {"rtt": "1ms"}})", "s");
     MakeMembersSites(scenario);
     EXPECT_EQ(SitesOf(scenario), (Names{"e1", "e2", "e3"}));
-    EXPECT_EQ(PossibleLeaders(scenario).size(), 3U);
+    EXPECT_EQ(LeadersBySite(scenario).size(), 3U);
     scenario.leader = "e2";
-    EXPECT_EQ(PossibleLeaders(scenario).at(0).member, "e2");
+    EXPECT_EQ(LeadersBySite(scenario).at(0).member, "e2");
     auto lopsided = FirstOf(Sites(2), {3}); // a x2, b
-    EXPECT_EQ(PossibleLeaders(lopsided).at(0).weight, 2);
+    EXPECT_EQ(LeadersBySite(lopsided).at(0).weight, 2);
     MakeMembersSites(lopsided);
     EXPECT_EQ(SitesOf(lopsided), (Names{"a (e1)", "a (e2)", "b (e3)"}));
     EXPECT_EQ(TakenWith(lopsided, "a (e1)"), "");

@@ -40,16 +40,16 @@ NamesOf(const std::vector<ClientWay>& ways)
 ClientFigures
 Figures(const std::string& way, double milliseconds, std::uint64_t atLeader)
 {
-    ClientFigures figures{.way = way};
-    figures.run.facts.leader = "e2";
-    auto& put = figures.run.latency["put"];
+    Summary run;
+    run.facts.leader = "e2";
+    auto& put = run.latency["put"];
     put[ALL_MEMBERS].count = 100;
     put[ALL_MEMBERS].mean = milliseconds;
     put["e2"].count = atLeader;
-    figures.run.phases[HEALTHY_PHASE][PHASE_WRITES].latency = put[ALL_MEMBERS];
-    figures.run.ok = 100;
-    figures.run.traffic.bytes = 450'000;
-    return figures;
+    run.phases[HEALTHY_PHASE][PHASE_WRITES].latency = put[ALL_MEMBERS];
+    run.ok = 100;
+    run.traffic.bytes = 450'000;
+    return {.way = way, .healthy = {OnALine(R"("leader": "e2")"), {run}}};
 }
 
 TEST(ClientWays, MoveTheLeaderOnlyToWherePutsAreFaster)
@@ -68,8 +68,7 @@ TEST(ClientWays, MoveTheLeaderOnlyToWherePutsAreFaster)
     EXPECT_EQ(NamesOf(ClientWays(OnALine(R"("leader": "e2")"))), with({"leader-aware, e1 leads"}));
     EXPECT_EQ(NamesOf(ClientWays(OnALine(R"("leader": "e3")"))),
               with({"round-robin, e2 leads", "leader-aware, e1 leads"}));
-    // Without a leader the first member leads.
-    EXPECT_EQ(ClientWays(OnALine(R"("leader": "")")).front().scenario.leader, "e1");
+    EXPECT_EQ(NamesOf(ClientWays(OnALine(R"("leader": "")"))), ways) << "each has every leader";
 }
 
 // The arbiter leads. With m1 the puts take 1 and 0.5 + 1 + 0.5 ms; round robin they go over the arbiter, too.
@@ -106,30 +105,32 @@ TEST(ClientWays, LeaveTheScenariosOwnWay)
 
 TEST(ClientWays, BeginWithWhatIsFastest)
 {
+    const auto with = [](const char* metric, double value) {
+        return Runs{{0, {{{MetricNamed(metric).path, Reading{value}}}}}};
+    };
     auto proxy = Figures("leader proxy", 210.4, 100);
-    proxy.proxyDies = TroubledPuts{0.01, 1.04};
+    proxy.proxyDies = with("bad_s", 0.6);
     auto robin = Figures("round-robin", 450, 34);
-    robin.followerPaused = TroubledPuts{0.22, 0.4};
-    robin.leaderPaused = TroubledPuts{0.25, 3.5};
-    robin.leaderMoved = MovedLeader{"e1", 450};
+    robin.followerPaused = with("bad_s", 13.2);
+    robin.leaderPaused = with("bad_s", 15);
+    robin.leaderMoved = with("changed_write_mean_ms", 450);
+    robin.movedTo = "e1";
     EXPECT_EQ(
         Printed(
             report::ClientWaysParts("baseline", {robin, proxy, Figures("leader-aware", 210, 100)})),
-        R"(Only leader proxy and leader-aware are unbeaten. With leader proxy rather than round-robin, writes are faster: mean write latency is 210 ms instead of 450 ms. This holds for baseline without faults, while e2 is the leader, unless a row names another. Another leader can change the ranking.
+        R"(Only leader proxy and leader-aware are unbeaten. With leader proxy rather than round-robin, writes are faster: mean write latency is 210 ms instead of 450 ms. This holds for baseline without faults, while e2 leads, unless a row names another.
 
 clients       put, ms  sent to leader, %  kB per request
 round-robin     450.0                 34             4.5
 leader proxy    210.4                100             4.5
 leader-aware    210.0                100             4.5
 
-clients        follower paused     leader paused     leader moved    proxy crashed
-round-robin   22 % late, 0.4 s  25 % late, 3.5 s  to e1: 450.0 ms                -
-leader proxy                 -                 -                -  1 % late, 1.0 s
-leader-aware                 -                 -                -                -
-Each API server sends 5 puts/s here, whatever the scenario's load.
-late: the share of puts that fail or miss the deadline during the one-minute fault
-s: the longest time in which an API server could not reach the leader
-ms: mean put latency in the minute after the leadership transfer was requested
+clients       follower paused  leader paused     leader moved  proxy crashed
+round-robin            13.2 s           15 s  to e1: 450.0 ms              -
+leader proxy                -              -                -          0.6 s
+leader-aware                -              -                -              -
+s: mean bad seconds, as `etcdlab run` counts them. A pause lasts for one minute
+ms: mean latency after the leadership transfer
 )");
 }
 

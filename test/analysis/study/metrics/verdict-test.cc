@@ -94,29 +94,6 @@ TEST(Contrast, DoesNotPickTheSeedsInWhichBothSidesHaveTheMetric)
     EXPECT_EQ(ContrastOf(baseline, variant, metric).outcome, Contrast::NOT_COMPARABLE);
 }
 
-TEST(Contrast, KeepsTheEffectOfTheLeaderUntilSeedsCanHaveElectedEveryMember)
-{
-    const auto metric = MetricNamed("write_mean_ms");
-    const auto runs = [&metric](std::size_t seeds, double value, const std::string& leader) {
-        const Reading reading{.value = value,
-                              .below = 1,
-                              .above = 1,
-                              .leaders = {leader},
-                              .hasRandomLeader = true,
-                              .leaderEffect = 60};
-        auto all = RunsReading({{metric.name, std::vector(seeds, reading)}});
-        for (auto& [seed, run] : all)
-        {
-            run.facts.members.resize(3);
-        }
-        return all;
-    };
-    // (2/3)^7 is 5.9 %, and (2/3)^8 is 3.9 %.
-    EXPECT_EQ(ContrastOf(runs(7, 64, "a"), runs(7, 72, "x"), metric).outcome, Contrast::UNRESOLVED);
-    EXPECT_EQ(ContrastOf(runs(8, 64, "a"), runs(8, 72, "x"), metric).outcome, Contrast::WORSE);
-    EXPECT_EQ(ContrastOf(runs(3, 64, "a"), runs(3, 72, "a"), metric).outcome, Contrast::WORSE);
-}
-
 TEST(Ranking, NamesAVariantWhoseAdvantageIsUnresolved)
 {
     const auto cluster = [](const std::string& name, double tolerated, double ms) {
@@ -166,26 +143,23 @@ TEST(Contrast, RanksLastingHarmByItsShareThenByWhatPassesThenByItsStart)
               Contrast::BETTER);
     EXPECT_EQ(OutcomeOfReadings(down(600, 0.02, 10), down(2700, 0.09, 10), "cut_off_ms"),
               Contrast::WORSE);
-    auto few = down(600, 0.02, 10);
     auto longer = down(5000, 0.5, 20);
     longer[0].lasting = 1000;
     EXPECT_EQ(OutcomeOfReadings(down(90'000, 0.5, 10), longer, "cut_off_ms"), Contrast::WORSE);
-    few[0].severityMargin = 0.08;
-    EXPECT_EQ(OutcomeOfReadings(few, down(2700, 0.09, 10), "cut_off_ms"), Contrast::UNRESOLVED);
     const Reading overloaded{.value = 5, .unbounded = Unbounded::OVERLOADED, .severity = 1};
     EXPECT_EQ(OutcomeOfReadings({{100}}, {overloaded}), Contrast::WORSE);
     EXPECT_EQ(OutcomeOfReadings({overloaded}, {overloaded}), Contrast::NOT_COMPARABLE);
 }
 
-TEST(Contrast, OfOneSeedAllowsForLeadersThatChanceChose)
+TEST(Contrast, OfOneSeedLeavesWhatAnElectionDecidesUnresolved)
 {
-    const auto led = [](double ms, const char* leader, double effect) {
-        return std::vector<Reading>{
-            {.value = ms, .leaders = {leader}, .hasRandomLeader = true, .leaderEffect = effect}};
-    };
-    EXPECT_EQ(OutcomeOfReadings(led(52, "a", 130), led(91, "c", 130)), Contrast::UNRESOLVED);
-    EXPECT_EQ(OutcomeOfReadings(led(52, "a", 130), led(91, "a", 130)), Contrast::WORSE);
-    EXPECT_EQ(OutcomeOfReadings(led(5, "a", 2), led(91, "c", 130)), Contrast::WORSE);
+    const auto random = [](double ms) { return Reading{.value = ms, .isRandom = true}; };
+    EXPECT_EQ(OutcomeOfReadings({random(46)}, {{127}}), Contrast::UNRESOLVED);
+    EXPECT_EQ(OutcomeOfReadings({random(46)}, {random(46)}), Contrast::SAME);
+    // The differences are 80, 81 and 82: 81 +- 4.303 / sqrt(3).
+    EXPECT_EQ(OutcomeOfReadings({random(46), random(46), random(46)},
+                                {random(126), random(127), random(128)}),
+              Contrast::WORSE);
 }
 
 TEST(Verdict, IsDominance)

@@ -40,7 +40,6 @@ export const runChanges = (choice: Choice, leads?: string, lost?: string): Chang
   const settings = {
     description: choice.name,
     leader: called(leads)?.members[0] ?? called(byCost(choice.leaders)[0][0])?.members[0],
-    transport: "message",
     "workload.rate": "10/s",
     "workload.warmup": 0,
     "workload.count": Math.round((lasts + 7000) / 100),

@@ -2,7 +2,7 @@
 // Recognizes runs that differ only in the names of nodes, so that one can stand for the others.
 #pragma once
 
-#include "analysis/study/review/failures.h"
+#include "helper/scenario/scenario.h"
 
 namespace etcdlab::study
 {
@@ -13,8 +13,15 @@ class LayoutSymmetry
   public:
     explicit LayoutSymmetry(const Scenario& scenario);
 
+    /// Something that happens to some nodes. Marks of different kinds are never symmetric.
+    struct Mark
+    {
+        std::size_t kind = 0;
+        std::vector<std::string> nodes;
+    };
+
     /// A number that symmetric runs share. @param holder of the leader-election leases, if any
-    std::size_t ClassOf(const std::vector<const Failure*>& failures,
+    std::size_t ClassOf(const std::vector<Mark>& marks,
                         const std::string& leader,
                         const std::string& holder);
 

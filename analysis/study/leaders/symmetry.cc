@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/review/symmetry.h"
+#include "analysis/study/leaders/symmetry.h"
 
 #include "model/base/contains.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 
 namespace etcdlab::study
@@ -73,22 +74,19 @@ LayoutSymmetry::ColourOf(const Colours& parts)
 }
 
 std::size_t
-LayoutSymmetry::ClassOf(const std::vector<const Failure*>& failures,
+LayoutSymmetry::ClassOf(const std::vector<Mark>& marks,
                         const std::string& leader,
                         const std::string& holder)
 {
     Colours colours;
     for (const auto& node : m_nodes)
     {
-        Colours marks = {
-            m_roles[colours.size()], node == leader ? 1U : 0U, node == holder ? 1U : 0U};
-        for (const auto* failure : failures)
+        Colours own = {m_roles[colours.size()], node == leader ? 1U : 0U, node == holder ? 1U : 0U};
+        for (const auto& mark : marks)
         {
-            // The loss of a region is that of a site, if it has no other.
-            const auto kind = std::min(failure->kind, FailureKind::SITE_LOSS);
-            marks.push_back(Contains(failure->nodes, node) ? kind : FailureKind::SINGLES);
+            own.push_back(Contains(mark.nodes, node) ? 1 + mark.kind : 0);
         }
-        colours.push_back(ColourOf(marks));
+        colours.push_back(ColourOf(own));
     }
     for (std::size_t distinct = 0; distinct < std::set(colours.begin(), colours.end()).size();)
     {

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "helper/scenario/migrate/recorded-scenario.h"
+
+#include "helper/scenario/dependent-defaults.h"
+#include "helper/scenario/document.h"
+#include "helper/scenario/migrate/older-defaults.h"
+#include "model/base/versions.h"
+
+#include <algorithm>
+#include <array>
+
+namespace etcdlab
+{
+
+namespace
+{
+
+/// No scenario has this key. It only carries a lab's release to MigrateAssignedScenario.
+constexpr const char* ASSIGNED_BY = "assigned_by";
+
+void
+GiveDefaultsBefore080(nlohmann::json& scenario, bool hasTls)
+{
+    const nlohmann::json values = {{"/transport", "tcp"},
+                                   {"/leader", Scenario::ELECTED},
+                                   {"/default_interfaces", false},
+                                   {"/client/tls", hasTls},
+                                   {"/workload/arrivals", "even"},
+                                   {"/workload/staggered", false},
+                                   {"/workload/connections", 1}};
+    if (scenario.value("leader", nlohmann::json()) == "")
+    {
+        scenario.erase("leader");
+    }
+    for (const auto& [setting, value] : values.items())
+    {
+        GiveOlderValue(scenario, "", setting.c_str(), value);
+    }
+    GiveOlderValue(scenario, "/kubernetes", "/api_server/cores", 2);
+}
+
+/// Before 0.6.0, sites shared no lines. An effective scenario of that time spells out every rate.
+void
+KeepPrivateLinks(nlohmann::json& links)
+{
+    for (auto& link : links)
+    {
+        const auto gives = [&link](const char* key) { return Gives(link, key); };
+        if (std::ranges::all_of(std::array{"delay", "rate", "queue", "loss", "jitter"}, gives) &&
+            !gives("shared"))
+        {
+            link["shared"] = false;
+        }
+    }
+}
+
+/// It was a closed loop, except that 0.7.0 had an open one under faults.
+void
+GiveLoadOfRelease(nlohmann::json& scenario, Release release)
+{
+    const bool hasFaults =
+        Gives(scenario, "random_faults") || !scenario.value("faults", nlohmann::json()).empty();
+    if (release == Release{0, 7, 0} && hasFaults && !Gives(scenario, "kubernetes"))
+    {
+        GiveOlderValue(scenario, "", "/workload/rate", "10/s");
+        GiveOlderValue(scenario, "", "/workload/staggered", true);
+    }
+    GiveOlderValue(scenario, "", "/workload/rate", "0/s");
+}
+
+} // namespace
+
+void
+MigrateEffectiveScenario(nlohmann::json& scenario)
+{
+    constexpr std::array SPELLED_OUT = {"accounting", "default_link", "member_overrides", "links"};
+    const auto has = [&scenario](const char* key) { return scenario.contains(key); };
+    if (!std::ranges::all_of(SPELLED_OUT, has) || has("default_interfaces"))
+    {
+        return;
+    }
+    KeepPrivateLinks(scenario["links"]);
+    if (has("random_faults") && has("kubernetes"))
+    {
+        GiveDefaultsBefore080(scenario, false);
+    }
+}
+
+std::vector<std::string>
+SettingsOfAssignment(const std::string& release)
+{
+    auto settings = SettingsOfRelease(release);
+    if (ReleaseIn(release) < ReleaseIn(CURRENT_DEFAULTS))
+    {
+        settings.push_back(std::string(ASSIGNED_BY) + "=" + release);
+    }
+    return settings;
+}
+
+void
+MigrateAssignedScenario(nlohmann::json& scenario)
+{
+    const auto named = scenario.value(ASSIGNED_BY, nlohmann::json());
+    const auto release = ReleaseIn(named.is_string() ? named.get<std::string>() : "");
+    if (!release)
+    {
+        return;
+    }
+    scenario.erase(ASSIGNED_BY);
+    if (HasDefaultLoad(scenario))
+    {
+        GiveLoadOfRelease(scenario, *release);
+    }
+    if (*release <= Release{0, 5, 0}) // Its lengths were fixed.
+    {
+        scenario.emplace("automatic", nullptr);
+    }
+    GiveDefaultsBefore080(scenario, Gives(scenario, "kubernetes") && *release >= Release{0, 4, 0});
+    constexpr const char* QUEUE = "10240p";
+    GiveOlderValue(scenario, "/default_link", "/queue", QUEUE);
+    GiveOlderValue(scenario, "/interfaces/*", "/queue", QUEUE);
+    const bool linksInherit = Gives(scenario, "default_link") && *release >= Release{0, 2, 0};
+    if (!linksInherit)
+    {
+        GiveOlderValue(scenario, "/links/*", "/queue", QUEUE);
+    }
+}
+
+} // namespace etcdlab
