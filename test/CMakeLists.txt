@@ -109,6 +109,7 @@ etcdlab_script_test(Properties.Results system ${tests}/properties/results.py ${p
 etcdlab_script_test(Properties.Availability system ${tests}/properties/availability.py ${program} --seeds 1-30)
 etcdlab_script_test(Properties.LoadIndependence system ${tests}/properties/load-independence.py ${program} --seeds 1-5)
 etcdlab_script_test(Properties.RunLength system ${tests}/properties/run-length.py ${program} --seeds 1-8)
+etcdlab_script_test(Properties.Invariance system ${tests}/properties/invariance.py ${program} --seeds 1-3)
 etcdlab_script_test(Properties.Readers system ${tests}/properties/readers.py ${program} --seeds 1-3)
 etcdlab_script_test(Properties.Reviews system ${tests}/properties/reviews.py ${program} --seeds 1-4)
 etcdlab_script_test(Properties.Verdicts slow ${tests}/properties/verdicts.py ${program} --seeds 1-10)

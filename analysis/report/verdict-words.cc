@@ -137,7 +137,7 @@ class PairWords
         });
         if (const auto* doubt = endless != nullptr ? endless : FirstThat(MayBeWorse))
         {
-            Add("Against that, {}, which may be chance.", doubt);
+            Add("Against that, {}, which is unresolved.", doubt);
             m_answer.brief += ", although " + doubt->metric->name + " may be worse";
         }
     }
@@ -168,7 +168,7 @@ class PairWords
         {
             m_answer.brief =
                 "a difference in " + open->metric->name + " is unresolved, and needs more seeds";
-            m_answer.headline = {fmt::format("Unresolved: {}, {}, but with {} that may be chance.",
+            m_answer.headline = {fmt::format("Unresolved with {2}: {0}, {1}.",
                                              m_with,
                                              Clause(*open),
                                              SpokenCount(seeds, "seed"))};

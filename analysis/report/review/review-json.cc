@@ -40,7 +40,11 @@ std::vector<std::string>
 AssumptionsOfLayout(const study::ReviewedLayout& layout, const study::ReviewedLayout& first)
 {
     const auto& scenario = layout.scenario;
-    auto machines = AssumptionsLine(scenario);
+    std::set<std::string> transports;
+    std::ranges::transform(layout.trials,
+                           std::inserter(transports, transports.end()),
+                           [](const auto& trial) { return trial.effect.transport; });
+    auto machines = AssumptionsLine(scenario, output::Join(transports, " or "));
     machines.pop_back();
     const auto sites = study::OccupiedSites(scenario);
     const bool lacksRegions = std::ranges::any_of(sites, [&scenario](const auto& site) {
@@ -150,6 +154,19 @@ bool
 ShowsMean(const study::Score& score, const study::ScoreValue& value)
 {
     return value.mean && value.mean->IsBounded() && !score.objective;
+}
+
+bool
+DependsOnLeader(const study::ScoreValue& value)
+{
+    return value.best && value.worst &&
+           std::abs(value.worst->value - *value.best) > 2 * value.worst->below;
+}
+
+bool
+ShowsPercentile(const study::ScoreValue& value)
+{
+    return value.failovers && value.worst == value.failovers->reading;
 }
 
 class ReviewWriter
@@ -294,14 +311,12 @@ class ReviewWriter
         {
             return "kinds";
         }
-        if (value.best && value.worst &&
-            std::abs(value.worst->value - *value.best) > 2 * value.worst->below)
+        if (DependsOnLeader(value))
         {
             return ShowsMean(score, value) ? ScoreText(score.metric, value) + " by leader"
                                            : "by leader";
         }
-        const bool isPercentile = value.failovers && value.worst == value.failovers->reading;
-        return output::Join(std::vector<std::string>{isPercentile ? "p90" : "",
+        return output::Join(std::vector<std::string>{ShowsPercentile(value) ? "p90" : "",
                                                      value.ifSurvived ? "if survived" : ""},
                             ", ");
     }
@@ -328,6 +343,14 @@ class ReviewWriter
         if (value.mean && value.mean->IsBounded())
         {
             json["mean"] = value.mean->value;
+        }
+        if (ShowsMean(score, value) && DependsOnLeader(value))
+        {
+            json["by_leader"] = ScoreText(score.metric, value);
+        }
+        if (value.failovers && ShowsPercentile(value))
+        {
+            json["percentile_of"] = value.failovers->runs;
         }
         if (score.objective)
         {

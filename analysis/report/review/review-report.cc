@@ -33,11 +33,18 @@ RowAcross(std::vector<std::string> row,
     return row;
 }
 
+bool
+IsPercentile(const ReviewNode& value)
+{
+    return value.contains("percentile_of");
+}
+
 std::string
 ScoreCell(const ReviewNode& value)
 {
-    constexpr std::size_t BEFORE_VERDICT = 8;
-    const auto text = WordsAt(value, "text") + (value.at("if_survived").get<bool>() ? "*" : "");
+    constexpr std::size_t BEFORE_VERDICT = 11;
+    const auto text = WordsAt(value, "text") + (value.at("if_survived").get<bool>() ? "*" : "") +
+                      (IsPercentile(value) ? " p90" : "");
     return value.contains("met")
                ? Padded(text, BEFORE_VERDICT) + (value.at("met").get<bool>() ? " pass" : " FAIL")
                : text;
@@ -63,6 +70,7 @@ ScoresAndMatrix(const ReviewNode& review, bool details)
                      return each.at("name_parts").at(1).get<std::string>();
                  })};
     bool hasStar = false;
+    bool hasPercentile = false;
     for (const auto& score : review.at("scores"))
     {
         rows.push_back(RowAcross(
@@ -70,6 +78,15 @@ ScoresAndMatrix(const ReviewNode& review, bool details)
         hasStar |= std::ranges::any_of(score.at("values"), [](const ReviewNode& each) {
             return each.at("if_survived").get<bool>();
         });
+        hasPercentile |= std::ranges::any_of(score.at("values"), IsPercentile);
+        auto ranges = RowAcross(begin("  depending on the leader"),
+                                score.at("values"),
+                                [](const ReviewNode& each) { return each.value("by_leader", ""); });
+        if (std::ranges::any_of(score.at("values"),
+                                [](const auto& each) { return each.contains("by_leader"); }))
+        {
+            rows.push_back(std::move(ranges));
+        }
     }
     for (const bool doubles : details ? std::vector{false, true} : std::vector{false})
     {
@@ -94,10 +111,7 @@ ScoresAndMatrix(const ReviewNode& review, bool details)
         rows.front().size(),
         fmt::format("\n\"Cut off\" counts API servers that run but cannot reach the leader.\n{}{}",
                     hasStar ? "* Only over the failures that this layout survives.\n" : "",
-                    review.at("replications") > 1
-                        ? "A range spans the seeds, and for the healthy cluster also the leaders.\n"
-                        : "Times are those of one seed, and vary with the elections. -n 5 shows "
-                          "their spread.\n")));
+                    hasPercentile ? "p90: the 90th percentile of repeated failovers.\n" : "")));
 }
 
 /// @param most how many of each layout's largest terms get a row

@@ -121,7 +121,7 @@ IntervalTexts(const Summary& run)
                                         span(found->second.p99)));
         }
     }
-    if (!texts.empty())
+    if (!texts.empty() && !facts.offeredPerSecond)
     {
         (named ? texts.emplace_back() : texts.back().append("; ")) +=
             fmt::format("throughput {}/s", span(facts.intervals->throughput));

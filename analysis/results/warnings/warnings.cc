@@ -3,6 +3,7 @@
 
 #include "analysis/results/availability.h"
 #include "analysis/results/length/loss-limit.h"
+#include "analysis/results/length/run-length.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/numbers/headline.h"
 #include "analysis/results/numbers/statistics.h"
@@ -94,11 +95,21 @@ ObstacleWarning(const Scenario& scenario, const SteadyState& state, const RunRes
     return std::nullopt;
 }
 
+/// Whether the run chose its own length, and did not end at a limit. The requests that were still in flight
+/// then may widen an interval a little, which the result shows.
+bool
+WasLongEnough(const Scenario& scenario, const RunResult& result)
+{
+    return scenario.automatic && scenario.automatic->count &&
+           2 * static_cast<double>(result.requests.size()) < MostRequestsOfStage(scenario) &&
+           2 * result.facts.simulatedTime < LONGEST_STAGE;
+}
+
 std::optional<Warning>
-PrecisionWarning(const Scenario& scenario, const SteadyState& state)
+PrecisionWarning(const Scenario& scenario, const SteadyState& state, const RunResult& result)
 {
     const auto& widest = state.widest;
-    if (!scenario.HasSteadyState() || widest.Factor() <= 1)
+    if (!scenario.HasSteadyState() || widest.Factor() <= 1 || WasLongEnough(scenario, result))
     {
         return std::nullopt;
     }
@@ -410,7 +421,7 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
             {"overloaded", "the cluster did not keep up even before its database was full"});
     }
     const auto obstacle = ObstacleWarning(scenario, state, result);
-    for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state),
+    for (const auto& warning : {obstacle ? obstacle : PrecisionWarning(scenario, state, result),
                                 DiskTailWarning(scenario, state),
                                 LossWarning(scenario, result)})
     {

@@ -99,14 +99,16 @@ MetricsOfRun(const RunResult& run, const FurtherMetrics& further)
     return metrics;
 }
 
-/// Requests that keep failing are slower than any others.
-std::pair<double, double>
+/// An outage is slower than any latency, and one that lasts is slowest.
+std::tuple<double, bool, double>
 Slowness(const LeaderReadings& run)
 {
     const auto of = [&run](const char* metric) {
         return run.metrics.contains(metric) ? run.metrics.at(metric) : Reading();
     };
-    return {of("no_commit_ms").severity + of("cut_off_ms").severity, of("mean_ms").value};
+    return {of("no_commit_ms").severity + of("cut_off_ms").severity,
+            of("no_commit_ms").value > 0,
+            of("mean_ms").value};
 }
 
 void

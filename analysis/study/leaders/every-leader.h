@@ -24,7 +24,8 @@ struct FurtherMetrics
     std::vector<std::string> quantiles = {}; //!< See MakeSummary.
 };
 
-/// One repetition. The run with the highest mean latency comes first, and has `facts.leaders` if there are
+/// One repetition. The slowest run comes first: one with an outage, or else that with the highest mean latency.
+/// It has `facts.leaders` if there are
 /// others. All use the same transport. @throws what `simulate` throws
 std::vector<RunResult> RunEveryLeader(Scenario scenario,
                                       const Simulation& simulate,

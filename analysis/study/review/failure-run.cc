@@ -112,6 +112,7 @@ EffectOf(const FailureRun& run)
     effect.noCommitShare =
         facts.faults.empty() ? HarmOfHealthyRun(facts).value_or(HealthyHarm()).noCommit : 0;
     effect.leader = facts.leader;
+    effect.transport = facts.transport;
     effect.seconds = run.length / 1s;
     effect.readings = ReadingsOf(run.summary).byPath;
     effect.disruptedS =

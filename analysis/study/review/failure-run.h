@@ -55,8 +55,9 @@ struct FailureEffect
     double outageMs = 0;             //!< In which no write could succeed.
     double impairedMs = 0; //!< Until the last API server that recovers can use all its connections.
     double disruptedS = 0; //!< Of Kubernetes.
-    double noCommitShare = 0;                    //!< Of the time, in a run without a failure.
-    std::string leader;                          //!< At the end.
+    double noCommitShare = 0; //!< Of the time, in a run without a failure.
+    std::string leader;       //!< At the end.
+    std::string transport;
     std::int64_t seconds = 0;                    //!< FailureRun::length
     std::map<std::string, Reading> readings;     //!< By path.
     std::map<std::string, std::string> warnings; //!< By code.
@@ -86,6 +87,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FailureEffect,
                                    disruptedS,
                                    noCommitShare,
                                    leader,
+                                   transport,
                                    seconds,
                                    readings,
                                    warnings)

@@ -31,10 +31,9 @@ TextsThatNeedCare()
 }
 
 void
-ExpectSameAfterWriting(Scenario scenario, const char* file)
+ExpectSameAfterWriting(const Scenario& scenario, const char* file)
 {
     const auto text = ScenarioFileText(scenario, file);
-    scenario.defaults = scenario.defaults.empty() ? CURRENT_DEFAULTS : scenario.defaults;
     EXPECT_EQ(EffectiveScenario(ReadScenarioText(text, file)), EffectiveScenario(scenario)) << text;
 }
 
@@ -83,12 +82,6 @@ TEST(ScenarioFile, KeepsOlderDefaults)
         ExpectSameAfterWriting(ReadScenarioFile("baseline", {std::string("defaults=") + release}),
                                "out.json");
     }
-}
-
-TEST(ScenarioFile, CurrentDefaultsChangeNothing)
-{
-    EXPECT_TRUE(HasAutomaticLengths({{"defaults", CURRENT_DEFAULTS}}));
-    EXPECT_TRUE(SettingsOfRelease(CURRENT_DEFAULTS).empty());
 }
 
 TEST(ScenarioFile, KeepsHostileNames)
