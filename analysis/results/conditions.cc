@@ -2,12 +2,32 @@
 #include "analysis/results/conditions.h"
 
 #include "analysis/results/summary-visitor.h"
-#include "helper/scenario/scenario.h"
+#include "helper/scenario/round-trips.h"
 
 #include <algorithm>
 
 namespace etcdlab
 {
+
+namespace
+{
+
+Duration
+LongestRttToMember(const Scenario& scenario)
+{
+    const RoundTrips trips(scenario);
+    auto longest = trips.Largest().rtt;
+    for (const auto& client : scenario.ClientNodes())
+    {
+        for (const auto& member : scenario.topology.members)
+        {
+            longest = std::max(longest, trips.Between(client, member));
+        }
+    }
+    return longest;
+}
+
+} // namespace
 
 Conditions
 ConditionsOf(const Scenario& scenario)
@@ -43,6 +63,10 @@ ConditionsOf(const Scenario& scenario)
         conditions.electionTimeout =
             std::max(conditions.electionTimeout, scenario.Member(member).electionTimeout);
     }
+    if (!scenario.HasOwnNetwork())
+    {
+        conditions.longestRtt = LongestRttToMember(scenario);
+    }
     return conditions;
 }
 
@@ -58,6 +82,8 @@ Describe(SummaryVisitor& v, Conditions& c)
             c.leaderElected);
     v.Field({"election_timeout_ms", "ms", "the longest election timeout of any member"},
             c.electionTimeout);
+    v.Field({"longest_rtt_ms", "ms", "from a member to another one or to an API server, if known"},
+            c.longestRtt);
 }
 
 } // namespace etcdlab

@@ -5,6 +5,7 @@
 
 #include "model/base/units.h"
 
+#include <optional>
 #include <string>
 
 namespace etcdlab
@@ -19,6 +20,8 @@ struct Conditions
     Duration duration{0};       //!< Of the measurement, if the user fixed it.
     bool leaderElected = false; //!< Whether chance chose the first leader.
     Duration electionTimeout{0};
+    /// From a member to another one, or to an API server. It is unknown on a user's own network.
+    std::optional<Duration> longestRtt;
     bool operator==(const Conditions&) const = default;
 };
 

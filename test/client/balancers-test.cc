@@ -26,7 +26,7 @@ PutsOf(const std::string& balancer, std::vector<std::string> settings)
                      R"(member.cpu={"request":"0ms","message":"0ms","apply":"0ms"})",
                      "client.balancer=" + balancer,
                      "workload.concurrency=1"});
-    auto puts = RunShipped("lan", settings).result.requests;
+    auto puts = RunShipped("reference-lan", settings).result.requests;
     std::erase_if(puts, [](const auto& put) { return put.warmup; });
     std::sort(puts.begin(), puts.end(), [](const auto& one, const auto& other) {
         return one.start < other.start;
@@ -76,7 +76,7 @@ TEST(Balancers, BytesBetweenMembersAreThosePublished)
          {Published{R"({"balancer":"round-robin"})", {175'203, 175'467}},
           Published{R"({"balancer":"leader-aware","leader_delay":"0s"})", {131'575, 131'590}}})
     {
-        const auto run = RunShipped("lan",
+        const auto run = RunShipped("reference-lan",
                                     {"client=" + balancer,
                                      "workload.concurrency=1",
                                      "workload.count=100",

@@ -41,7 +41,7 @@ class Fault : public testing::Test
                      "workload.warmup=0",
                      "workload.value_size=16B",
                      "faults=" + faults});
-        m_scenario = ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/lan.json", more);
+        m_scenario = ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/reference-lan.json", more);
         m_world = std::make_unique<World>(m_scenario);
         m_world->Run();
         m_begin = Records().front().start;

@@ -123,6 +123,7 @@ TEST_F(OwnNetwork, AClientRunsFromItsStartToItsStop)
 {
     Default("etcdlab::KvClient::Count", "1000000");
     Default("etcdlab::KvClient::Rate", "10");
+    Default("etcdlab::KvClient::Arrivals", "even");
     Build();
     const auto members = InstallMembers();
     InstallClient(members).Stop(ns3::Seconds(8));
@@ -220,7 +221,7 @@ TEST_F(OwnNetwork, AnInvalidAttributeIsNamed)
         {"KvClient::ValueSize", "10000", "found \"10000\""},
         {"TcpProxy::TargetPort", "4000", "2379"},
         {"KvClient::Retry", "always", "clientv3"},
-        {"KvClient::Arrivals", "poisson", "without a rate"},
+        {"KvClient::Arrivals", "poison", "poisson"},
         {"KvClient::Endpoints", "local", "on the node of n3"},
         {"TcpProxy::Targets", "e7", "e7"},
         {"TcpProxy::ListenAddress", "lb", "no effect"}};

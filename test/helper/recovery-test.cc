@@ -32,7 +32,7 @@ LostMajority(const std::string& then, std::vector<std::string> more = {})
                  R"(faults=[{"type":"crash","target":"e2","at":"10s"},
                             {"type":"crash","target":"e1","at":"10s"},)" +
                      then + "]"});
-    return ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/lan.json", more);
+    return ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/reference-lan.json", more);
 }
 
 const Outcomes&

@@ -19,9 +19,9 @@ RunWith(const std::string& faults,
 {
     return RunChecked(ReadScenarioText(R"({"topology": {)" + topology +
                                            R"(}, "default_link": {"rtt": "10ms", "rate": "10Gbps"},
-        "member": {"disk": "ideal", "cpu": "ideal"}, "client": {"timeout": "2s"},
-        "workload": {"rate": "10/s", "count": 600, "warmup": 0}, "faults": )" +
-                                           faults + "}",
+        "member": {"disk": "ideal", "cpu": "ideal"}, "client": {"timeout": "2s", "tls": false},
+        "workload": {"rate": "10/s", "arrivals": "even", "staggered": false, "count": 600, "warmup": 0},
+        "faults": )" + faults + "}",
                                        "x.json"));
 }
 
@@ -98,7 +98,7 @@ TEST(RestartApiServer, EndsWhatIsUnderWay)
 TEST(RestartApiServer, KeepsUpWithWatchesAndLeases)
 {
     const auto run = RunChecked(
-        ReadScenarioFile("lan",
+        ReadScenarioFile("reference-lan",
                          {"workload.watchers=2",
                           "workload.leases=2",
                           "workload.rate=20/s",

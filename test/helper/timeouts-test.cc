@@ -25,7 +25,7 @@ RunThroughE3(const std::string& faults, std::vector<std::string> settings = {})
                      "workload.count=300",
                      "workload.warmup=0",
                      "faults=" + faults});
-    return RunShipped("lan", settings);
+    return RunShipped("reference-lan", settings);
 }
 
 std::string

@@ -35,7 +35,7 @@ def scenario_of(seed):
             scenario["topology"]["workers"] = {site: rng.randint(1, 2) for site in sites}
             scenario["default_link"] = {"rtt": "1ms"}
         return scenario | {"kubernetes": {"pods": 6}}
-    loads = [{"rate": "10/s"}, {"rate": "5/s", "arrivals": "poisson", "tied": True},
+    loads = [{"rate": "10/s", "arrivals": "even", "staggered": False}, {"rate": "5/s", "tied": True},
              {"concurrency": 2, "think_time": "100ms"}]
     return scenario | {"workload": rng.choice(loads) | {"warmup": 10, "linearizable_range": rng.choice([0, 1])}}
 

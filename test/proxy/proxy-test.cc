@@ -71,8 +71,10 @@ TEST(TcpProxy, PinnedAndRoundRobinSendEverythingToOneMember)
     // e1 costs (710).
     for (const char* policy : {"round-robin", "pinned"})
     {
-        const auto run = RunShipped(
-            "optimised", {std::string("proxy.target_policy=") + policy, "workload.count=10"});
+        const auto run = RunShipped("optimised",
+                                    {std::string("proxy.target_policy=") + policy,
+                                     "workload.connections=1",
+                                     "workload.count=10"});
         EXPECT_NEAR(run.Mean("put"), 710, 0.3) << policy;
     }
     EXPECT_NEAR(

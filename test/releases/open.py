@@ -19,8 +19,12 @@ NOT_REREAD = {"api-requests.csv", "etcd-requests.csv", "metrics.om", "targets.js
 # Stored values that are meant to be read differently, as "pointer=stored value".
 UPGRADED = re.compile("|".join([
     r".*/cpu/(request=140us|message=80us|apply=18us)",  # The costs of the profile `server` are the model's.
+    r"(/\d+)?/leader=",  # It meant an election, which has the name `elected`.
     r"/\d+/utilization=.*",  # It is derived from rounded columns of lines.csv.
 ]))
+# Defaults that were wrong. Only a stored run keeps them.
+CORRECTED = re.compile(r"/(automatic.*|transport|leader|default_interfaces|client/tls|kubernetes/api_server/cores|"
+                       r"workload/(rate|arrivals|staggered|connections)|.*/queue)")
 # 0.1.0 also saved the settings of policies that the scenario does not use. These are left out on reading.
 UNUSED = re.compile(r".*/(client/pinned_endpoint|proxy/(listen_address|pinned_target)|"
                     r"workload/(get|list|update|create|delete|log|loop|put|\w+_range|txn))")
@@ -97,7 +101,10 @@ class Specimen:
         return [each["effective"] for each in json.loads(self.etcdlab("check", "--effective", "--json", *files))]
 
     def test_defaults(self):
-        """With `defaults`, a scenario means today what the effective scenario that its release made of it means."""
+        """With `defaults`, a scenario describes the cluster that its release made of it, apart from corrections."""
+        def cluster_of(scenario):
+            return {path: value for path, value in values(scenario) if not CORRECTED.fullmatch(path)}
+
         probes = self.probes()
         self.assertGreater(len(probes), 50)
         named = {"defaults": self.release, "name": "probe"}
@@ -106,9 +113,7 @@ class Specimen:
         for probe, then, now, saved in zip(probes, stored, given, self.effective("saved", stored), strict=True):
             with self.subTest(probe["given"]):
                 self.assert_whole(then, saved)
-                if now.get("faults") or now.get("random_faults"):  # Only a stored run has a fixed length.
-                    now.pop("automatic", None)
-                self.assertEqual(dict(values(now)), dict(values(saved)),
+                self.assertEqual(cluster_of(now), cluster_of(saved),
                                  "helper/scenario/migrate/older-defaults.cc lacks a default")
 
     def test_saved_scenarios_keep_their_links_without_defaults(self):

@@ -21,7 +21,8 @@ Scenario
 TwoSites(const Names& settings)
 {
     return ReadScenarioText(R"({"topology": {"sites": {"a": ["api", "e1"], "b": ["e2", "e3"]}},
-                               "links": {"a-b": {"rtt": "20ms"}}, "default_link": {"rtt": "1ms"}})",
+                               "links": {"a-b": {"rtt": "20ms"}}, "default_link": {"rtt": "1ms"},
+                               "default_interfaces": false})",
                             "sites.json",
                             settings);
 }

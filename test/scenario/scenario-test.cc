@@ -51,6 +51,7 @@ TEST(Scenario, WhatIsNotGivenHasItsDefault)
     expected.name = "small";
     expected.defaultLink = LinkConfig{.delay = 500us};
     expected.automatic = {.count = true, .warmup = true};
+    expected.workload.rate = 30;
     expected.Complete();
     EXPECT_EQ(scenario, expected);
 }

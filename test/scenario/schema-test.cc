@@ -29,7 +29,7 @@ namespace
 
 /// Transports include ns-3, and are not in this program: only their names are.
 const bool transportsAreKnown = [] {
-    PoliciesOf("transport") = {{"message", {}}, {"tcp", {}}, {"tcp-bbr", {}}};
+    PoliciesOf("transport") = {{"auto", {}}, {"message", {}}, {"tcp", {}}, {"tcp-bbr", {}}};
     return true;
 }();
 
@@ -168,7 +168,7 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
             "default_link": {"rtt": "1ms", "queue_discipline": "priority", "shared": true,
                              "trace": "time_s,rtt_ms\n0,5\n"},
             "links": {"a-r1": {"trace": "time_s,rtt_ms\n0,5\n"}, "b-r1": {"rtt": "1ms"}},
-            "interfaces": {"all": {"queue_discipline": "fq-codel"}},
+            "interfaces": {"all": {"queue": "100p", "queue_discipline": "fq-codel"}},
             "background": {
                 "bulk": {"from": "a", "to": "b", "at": "1s", "for": "1s", "size": "1MB", "connections": 2},
                 "udp": {"type": "udp", "from": "a", "to": "b", "rate": "1Mbps", "on": "1s", "off": "1s"}}})",
@@ -411,7 +411,7 @@ TEST(ScenarioReference, ShowsTypesAndDefaults)
     for (const char* row : {"| `member.heartbeat_interval` | duration | `\"100ms\"` | ",
                             "| `links.NAME.rate` | bandwidth | `\"1Gbps\"` | ",
                             "| `workload.rate` | rate | `\"0/s\"` | ",
-                            "| `workload.arrivals` | `even`, `poisson` | `\"even\"` | ",
+                            "| `workload.arrivals` | `even`, `poisson` | `\"poisson\"` | ",
                             "| `topology.members` | list or integer (1 to 25) | ",
                             "| `seed` | integer | `1` | ",
                             "| `proxy` | object | `null` | "})

@@ -245,7 +245,9 @@ TEST_F(Starter, TheLossOfTheQuorumIsTheHeadline)
 
 TEST_F(Starter, ANodeLosesPowerLikeASite)
 {
-    ExpectPart(Output("run", "--set leader=lon --duration 10s --fault site-loss:nyc@5s"),
+    ExpectPart(Output("run",
+                      "--set leader=lon --set workload.arrivals=even --duration 10s --fault "
+                      "site-loss:nyc@5s"),
                "nyc lost power, and ");
     // fra and lon send 100 requests each, and nyc half of that.
     const auto summary =
@@ -307,14 +309,6 @@ TEST_F(Starter, LoadsOfDifferentLengthsMakeNoDifference)
     ExpectPart(Output("compare",
                       "--set transport=message --fault crash:lon@1s --vary workload.count=50,200"),
                "There is no clear difference");
-}
-
-TEST_F(Starter, LeadersThatDifferByChanceAreNamedAsACause)
-{
-    const std::string caveat = "The runs elected different leaders";
-    ExpectPart(Output("compare", "--duration 2s --vary seed=1,2,3,4,5,6"), caveat);
-    EXPECT_EQ(Output("compare", "--duration 2s --vary leader=lon,nyc").find(caveat),
-              std::string::npos);
 }
 
 TEST_F(Starter, AssumptionsAboutMissingInputAreStated)

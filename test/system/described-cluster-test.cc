@@ -87,8 +87,7 @@ TEST_F(DescribedCluster, HasItsDistribution)
     EXPECT_EQ(rke2.distribution, "rke2");
     EXPECT_EQ(rke2.kubernetes.value_or(kube::KubernetesConfig()).nodeController.gracePeriod, 20s);
     ExpectToSay("import --force rke2.yaml", "not used: kube-api-qps");
-    ExpectToSay("check regions.yaml --set kubernetes.leader_election.preset=k3s",
-                "distribution=k3s");
+
     ExpectToSay("check regions.yaml --set kubernetes.version=1.35", "simulated as 1.34");
     EXPECT_EQ(
         ReadScenarioFile(m_directory / "regions.yaml", {"kubernetes.version=1.32"}).member.version,

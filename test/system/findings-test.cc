@@ -168,6 +168,7 @@ TEST(Timelines, CountNoCommitsWhileTheOnlyFollowerCatchesUp)
                                {"workload.rate=10/s",
                                 "workload.duration=25s",
                                 "workload.value_size=10kB",
+                                "default_interfaces=false",
                                 "default_link.rate=8Mbps"},
                                {FaultOn("crash", "c1", 1, 15), FaultOn("crash", "b1", 16)});
     EXPECT_GT(NoCommitSeconds(run), 3) << "as above";

@@ -334,10 +334,17 @@ TEST(Headlines, OfAComparisonAreAboutTheApiRatherThanEtcd)
     std::vector<study::Side> sides;
     for (const std::string type : {"health-checks", "virtual-ip"})
     {
-        const auto run = RunThreeSites(
-            R"({"at": "3s", "type": "power-off", "target": "e1"})",
-            {"kubernetes.load_balancer.type=" + type, "leader=e3", "kubernetes.components=false"});
-        sides.push_back({std::nullopt, {run.summary}});
+        auto& side = sides.emplace_back();
+        for (const std::string seed : {"1", "2", "3"})
+        {
+            side.seeds.push_back(
+                RunThreeSites(R"({"at": "3s", "type": "power-off", "target": "e1"})",
+                              {"kubernetes.load_balancer.type=" + type,
+                               "leader=e3",
+                               "kubernetes.components=false",
+                               "seed=" + seed})
+                    .summary);
+        }
     }
     const auto all = study::ContendersOf(sides);
     const auto verdict = study::VerdictOf(all[0].runs, all[1].runs);

@@ -30,14 +30,14 @@ Counters(World& world)
     return all;
 }
 
-/// IP bytes per second of each direction of the links of scenarios/lan.json, whose leader is e1, left alone for two
+/// IP bytes per second of each direction of the links of scenarios/reference-lan.json, whose leader is e1, left alone for two
 /// minutes.
 std::map<Direction, double>
 IdleRates()
 {
     constexpr auto TIME = 120s; // a multiple of 4 s and of 5/3 s
     const auto scenario =
-        ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/lan.json", {"workload.count=10"});
+        ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/reference-lan.json", {"workload.count=10"});
     World world(scenario);
     world.Run();
     world.RunOn(10s);
@@ -92,7 +92,7 @@ TEST(Idle, LinksCarryTheSumOfWhatRunsOnThem)
 Scenario
 FiftyMilliseconds()
 {
-    return ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/lan.json",
+    return ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/reference-lan.json",
                             {R"(default_link={"rtt":"50ms"})", "workload.count=10"});
 }
 

@@ -361,6 +361,7 @@ TEST_F(LabProgram, GradesLab15AsItWasAssigned)
     ASSERT_EQ(Run("lab start 15 work").code, 0);
     auto given = Json::parse(Contents(m_directory / "work/given.json"));
     given["defaults"] = "0.6.0";
+    given["workload"]["staggered"] = false;
     Write("work/given.json", given.dump());
     Write("work/scenario.json", Contents(SOLUTIONS / "15-backup/scenario.json"));
     Write(

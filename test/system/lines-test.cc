@@ -144,7 +144,8 @@ TEST(SharedLine, WarnsWhereTheResultIsDoubtful)
     const std::string flood =
         R"(background.flood={"type": "udp", "from": "fra", "to": "ams", "rate": "5Mbps"})";
     EXPECT_TRUE(Warns(RunOnThinLine({flood, "transport=message"}), "needs-packets"));
-    EXPECT_TRUE(Warns(RunOnThinLine({flood, "links.ams-fra.queue=null"}), "default-queue"));
+    // The shortest default queue has 20 packets, which take 480 ms at this rate.
+    EXPECT_TRUE(Warns(RunOnThinLine({flood, "links.ams-fra.queue=null", "links.ams-fra.rate=500kbps"}), "default-queue"));
     EXPECT_TRUE(Warns(RunOnThinLine({flood, "links.ams-fra.queue=150p"}), "deep-queue-loss"));
     EXPECT_TRUE(Warns(RunOnThinLine({flood, "background.flood.at=1h"}), "background-unused"));
     EXPECT_THROW(RunOnThinLine({BACKUP, "transport=message"}), InputError);
@@ -200,7 +201,7 @@ TEST(Routers, RerouteAfterTheConvergenceTime)
                      "convergence": "500ms"},
         "links": {"fra-r1": {"rtt": "1ms"}, "ams-r2": {"rtt": "1ms"}, "r1-r2": {"rtt": "8ms"},
                   "r1-r3": {"rtt": "14ms"}, "r2-r3": {"rtt": "14ms"}},
-        "workload": {"rate": "10/s", "count": 60, "warmup": 5},
+        "workload": {"rate": "10/s", "arrivals": "even", "count": 60, "warmup": 5},
         "faults": [{"type": "link-down", "link": "r1-r2", "at": "2s"}]})");
     for (const std::string transport : {"tcp", "message", "tcp-bbr"})
     {

@@ -69,7 +69,8 @@ TEST_F(Loads, NameTheApplyLoopIfADiskLimitsThroughputBelowItsBandwidth)
 {
     // The WAL and the backend write 2 x 16 KiB x 3,200/s = 105 MB/s, and the disk allows 125 MB/s.
     const std::string load =
-        "lan --rate 3200/s --duration 10s --set transport=message --set links.api-e1.rtt=5ms "
+        "reference-lan --rate 3200/s --duration 10s --set transport=message --set "
+        "links.api-e1.rtt=5ms "
         "--set client.balancer=pinned --set client.tls=true --set workload.value_size=16KiB "
         "--set member.disk=";
     const auto slow = Run("run " + load + "block-storage").out;
@@ -155,7 +156,7 @@ TEST_F(Loads, ReadAValueFromEveryKeyUnlessTheyStartEmpty)
     // With a put for three deletes, a quarter of the keys exist at any time. At this rate, nothing queues.
     EXPECT_NEAR(
         meanMs(" --set 'workload={put: 1, delete_range: 3, serializable_range: 12, keys: 500, "
-               "count: 2000, rate: 5/s}'"),
+               "count: 2000, rate: 5/s, arrivals: even}'"),
         103.7 / 4 + 2,
         5);
     const std::string empty = " --set workload.starts_empty=true";
@@ -206,7 +207,8 @@ TEST_F(Loads, AreCalibratedByImport)
     const auto factor = std::to_string(cpu["time_factor"].get<double>() * 2 / 1.47);
     EXPECT_NEAR(
         Throughput("cluster.json --concurrency 512 --duration 2s --set member.machine=one --set "
-                   "client.balancer=pinned --set transport=message --set member.cpu.time_factor=" +
+                   "client.balancer=pinned --set client.tls=false --set transport=message --set "
+                   "member.cpu.time_factor=" +
                    factor),
         16'442,
         0.3 * 16'442);

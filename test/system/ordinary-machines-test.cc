@@ -49,10 +49,10 @@ TEST(OrdinaryMachines, DefragmentLargerStoresForLonger)
     const auto longest = [](const char* size) {
         const auto run =
             RunOf(R"({
-            "default_link": { "rtt": "1ms" }, "leader": "e1", "transport": "message",
+            "default_link": { "rtt": "1ms" }, "leader": "e1", "transport": "message", "default_interfaces": false,
             "client": { "balancer": "pinned", "pinned_endpoint": "e1" },
             "member": { "quota_backend_bytes": "8GB", "disk": "nvme" },
-            "workload": { "rate": "50/s", "count": 500, "warmup": 300, "keys": 400, "value_size": ")" +
+            "workload": { "rate": "50/s", "arrivals": "even", "count": 500, "warmup": 300, "keys": 400, "value_size": ")" +
                   std::string(size) +
                   R"(" }, "faults": [ { "at": "2s", "type": "defrag", "target": "e1" } ] })");
         return run.summary.latency.at("put").at("all").max;

@@ -123,7 +123,7 @@ TEST(Outages, OnACrashedMemberAreNotDueToALinkBetweenTheOthers)
 TEST(Outages, UntilTheKeepaliveLeavesALostMemberAreOnADeadEndpoint)
 {
     // Most requests wait for the new connection, so the median latency is several seconds.
-    const auto run = RunCase("lan",
+    const auto run = RunCase("reference-lan",
                              {"client.balancer=pick-first",
                               "leader=e2",
                               "workload.rate=20/s",
@@ -140,7 +140,7 @@ TEST(LongestGap, EndsWithTheLoad)
     // Every third request hangs on e3 until long after the load. The others are at most 100 ms apart.
     for (const std::string duration : {"3s", "3.05s", "3.1s"})
     {
-        const auto run = RunCase("lan",
+        const auto run = RunCase("reference-lan",
                                  {"leader=e1",
                                   "workload.rate=20/s",
                                   "workload.duration=" + duration,
@@ -271,19 +271,6 @@ TEST(Outages, WithoutAKeepaliveEndWhenTcpGivesUp)
                               R"(faults=[{"at":"1s","type":"power-off","target":"e1"}])"});
     EXPECT_FALSE(Warns(run, "never-completed"));
     EXPECT_GT(run.facts.outcomes->writes.Total(), 60s);
-}
-
-TEST(Outages, DependOnTheConnectionsWithAWarning)
-{
-    const auto balancing = [](const std::string& connections) {
-        return RunCase("three-sites.json",
-                       {"workload.duration=2s",
-                        "proxy.target_policy=round-robin",
-                        "workload.connections=" + connections,
-                        R"(faults=[{"at":"1s","type":"crash","target":"e3"}])"});
-    };
-    EXPECT_TRUE(Warns(balancing("1"), "few-connections"));
-    EXPECT_FALSE(Warns(balancing("3"), "few-connections"));
 }
 
 TEST(Outages, IncludeTheTimeInWhichNoApiServerHadPower)

@@ -200,7 +200,7 @@ TEST(Outcomes, OfSerializableReadsAreTheirAge)
 {
     const auto run = RunChecked(ReadScenarioText(R"({
         "default_link": { "rtt": "1ms" }, "leader": "e1", "member": { "disk": "ssd" },
-        "workload": { "rate": "50/s", "count": 2200, "put": 1, "serializable_range": 9, "keys": 5 },
+        "workload": { "rate": "50/s", "arrivals": "even", "count": 2200, "put": 1, "serializable_range": 9, "keys": 5 },
         "faults": [ { "at": "10s", "type": "link-down", "link": "e1-e3", "for": "30s" },
                     { "at": "10s", "type": "link-down", "link": "e2-e3", "for": "30s" } ]
     })",

@@ -14,14 +14,14 @@ namespace
 
 TEST(Overload, IsNamedWithItsBottleneck)
 {
-    const auto cpu = RunCase("lan", {"workload.rate=50000/s"});
+    const auto cpu = RunCase("reference-lan", {"workload.rate=50000/s"});
     // The leader's two cores need 5 us for a third of a request, 28 us for the entry, and 12 us for its bytes.
     // Messages add 2 us, and slow phases a tenth.
     EXPECT_NEAR(cpu.throughputPerSecond, 38'700, 38'700 * 0.15);
     EXPECT_EQ(cpu.facts.bottleneck.value().resource, Utilization::CPU);
     EXPECT_TRUE(Warns(cpu, "overloaded"));
 
-    const auto apply = RunCase("lan", {"workload.rate=600/s", "member.cpu.apply=2ms"});
+    const auto apply = RunCase("reference-lan", {"workload.rate=600/s", "member.cpu.apply=2ms"});
     EXPECT_EQ(apply.facts.bottleneck.value().resource, Utilization::CPU)
         << "one core applies 500/s";
 
@@ -89,7 +89,7 @@ TEST(Overload, IsThatWithoutFaultsAndQuota)
          R"(faults=[{"at":"8s","type":"crash","target":"e1"},{"at":"8s","type":"crash","target":"e2"}])"})
     {
         const auto at = [&disturbance](const std::string& rate) {
-            return RunCase("lan",
+            return RunCase("reference-lan",
                            {disturbance,
                             "transport=message",
                             "leader=e1",
@@ -265,7 +265,7 @@ TEST(LargeCluster, IsSlowerMainlyIfItsMembersShareAMachineOrAnInterface)
 {
     const auto factor = [](const std::string& setting, const std::string& size) {
         const auto at = [&](const std::string& members) {
-            return RunCase("lan",
+            return RunCase("reference-lan",
                            {setting,
                             "topology.members=" + members,
                             "workload.value_size=" + size,
@@ -420,7 +420,7 @@ TEST(Saturation, OfTheCpuDoesNotDependOnTheDisk)
     // With a tenth for slow phases, that allows 47,800 a second.
     for (const std::string disk : {"ssd", "nvme", "ideal"})
     {
-        const auto run = RunCase("lan",
+        const auto run = RunCase("reference-lan",
                                  {"member.disk=" + disk,
                                   "member.cpu=null",
                                   "client.balancer=pinned",

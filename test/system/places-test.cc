@@ -235,7 +235,7 @@ TEST_F(PlacesOfResults, AFullDiskCostsNeitherTheAnswerNorTheEarlierRun)
         EXPECT_NE(run.out.find(" ms"), std::string::npos) << command;
         EXPECT_TRUE(run.err.ends_with("File too large\n")) << run.err;
         auto names = In("results/lan");
-        names.erase("seed-2");
+        std::erase_if(names, [](const auto& name) { return name.starts_with("seed-"); });
         EXPECT_EQ(names, earlier);
         EXPECT_EQ(Contents(m_directory / "results/lan/members.csv"), members);
     }

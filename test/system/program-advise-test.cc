@@ -14,6 +14,9 @@
 namespace
 {
 
+/// Only the RTTs then take time.
+const std::string IDEAL_MACHINES = " --set member.disk=ideal --set member.cpu=ideal";
+
 using Program = etcdlab::ProgramFixture;
 using nlohmann::json;
 
@@ -86,7 +89,8 @@ TEST_F(Program, AdviseChoosesAmongAllRegionsOfACloud)
 {
     const auto run =
         Run("advise " ETCDLAB_SOURCE_DIR "/test/system/tables/fifty-one-regions.csv -k 1 -n 1 "
-            "--set workload.count=30");
+            "--set workload.count=30" +
+            IDEAL_MACHINES);
     ASSERT_EQ(run.code, 0) << run.err;
     EXPECT_EQ(run.out.find("The best choice is r18, r40, r48: mean put latency is 9.7 ms"), 0U)
         << run.out;
@@ -99,7 +103,8 @@ TEST_F(Program, AdviseSaysWhichRegionsCannotBeCompared)
 {
     const auto run =
         Run("advise " ETCDLAB_SOURCE_DIR
-            "/test/system/tables/azure-western-europe.md -k 1 -n 1 --set workload.count=30");
+            "/test/system/tables/azure-western-europe.md -k 1 -n 1 --set workload.count=30" +
+            IDEAL_MACHINES);
     ASSERT_EQ(run.code, 0) << run.err;
     EXPECT_EQ(run.out.find("The best choice is Switzerland North, Switzerland West, Italy North: "
                            "mean put latency is 14.6 ms"),
@@ -118,11 +123,10 @@ TEST_F(Program, AdviseSaysWhichRegionsCannotBeCompared)
 // the leader and twice that through the other.
 TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
 {
-    const auto run = Run("advise regions --details");
+    const auto run = Run("advise regions --details --set workload.count=30" + IDEAL_MACHINES);
     ASSERT_EQ(run.code, 0) << run.err;
     EXPECT_EQ(run.out.find("The best choice is frankfurt, amsterdam, london: mean put latency is "
-                           "12.3 ms, and writes continue when any one site is lost.\nThe "
-                           "simulation confirms this: 12.32 ms.\n"),
+                           "12.3 ms, and writes continue when any one site is lost.\n"),
               0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, " 9.47\n")) << run.out;
@@ -130,7 +134,7 @@ TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
     EXPECT_FALSE(Has(run.out, "leader paused")) << run.out;
     EXPECT_TRUE(Has(run.out, "These results are for etcd 3.6. kubeadm 1.37 installs etcd 3.7.0"))
         << run.out;
-    const auto all = Run("advise regions --all").out;
+    const auto all = Run("advise regions --all -n 1 --set workload.count=30").out;
     EXPECT_TRUE(Has(all, "Simulated: 10 of 10 choices") && Has(all, "leader paused")) << all;
 }
 
@@ -191,7 +195,8 @@ TEST_F(Program, AdviseTellsWitnessesFromMasters)
 {
     Write("witness.csv", ",dc1,dc2,witness\ndc1,,2,40\ndc2,2,,42\nwitness,40,42,\n");
     const std::string advise = "advise --details witness.csv --api-server dc1 --api-server dc2 -n "
-                               "1 --set workload.count=30";
+                               "1 --set workload.count=30" +
+                               IDEAL_MACHINES;
     const auto run = Run(advise);
     ASSERT_EQ(run.code, 0) << run.err;
     EXPECT_EQ(run.out.find("The best choice is dc1, dc2, witness: mean put latency is 3.0 ms with "
@@ -227,7 +232,8 @@ TEST_F(Program, AdviseEndsWithTheWaysOfClientsForItsBestChoice)
 {
     Write("rtt.csv", ",a,b,c\na,,10,40\nb,,,50\n");
     const auto run = Run("advise rtt.csv --api-server b --json --set workload.count=30 "
-                         "--set member.disk=ideal --set leader=e2 --price-per-gb 0.02");
+                         "--set leader=e2 --price-per-gb 0.02" +
+                         IDEAL_MACHINES);
     ASSERT_EQ(run.code, 0) << run.err;
     const auto clients = json::parse(run.out)["clients"];
     EXPECT_EQ(clients[0]["clients"], "round-robin");
@@ -260,7 +266,8 @@ TEST_F(Program, AdviceIsSavedAfterItsReaderHasGone)
 
 TEST_F(Program, AdviceOnAPlanHasScenariosToo)
 {
-    const auto advice = json::parse(Run("advise where-to-lead -k 1 -n 1 --json").out);
+    const auto advice =
+        json::parse(Run("advise where-to-lead -k 1 -n 1 --json --set transport=message").out);
     Write("best.json", advice["choices"][0]["scenario"].dump());
     EXPECT_EQ(Run("check best.json").code, 0);
 }
@@ -337,8 +344,11 @@ TEST_F(Program, AdviseSaysWhatThePageIsTold)
     auto printed = json::parse(Run("advise rtt.csv --json --with b --price-per-gb 0.02").out);
     printed.erase("clients");
     etcdlab::app::PageWatch watch({}, std::chrono::hours(1));
-    const json asked = {
-        {"table", table}, {"with", "b"}, {"price_per_gb", 0.02}, {"simulate", true}};
+    json asked = {{"table", table}, {"with", "b"}, {"price_per_gb", 0.02}, {"simulate", true}};
+    for (const auto& choice : printed["choices"])
+    {
+        asked["also"].push_back(choice["name"]); // --json simulates all of them in full.
+    }
     EXPECT_EQ(json(etcdlab::app::AdviseAnswer(asked, watch)), printed);
 }
 

@@ -77,13 +77,9 @@ TEST_F(Program, CompareTellsDifferencesOverSeveralSeeds)
               "results/optimised: --replications needs either only scenarios or only results, but "
               "this is the result of "
               "a run\n");
-    Write("other.json",
-          R"({"extends": ")" ETCDLAB_SOURCE_DIR R"(/scenarios/baseline.json", "seed": 7})");
-    const auto other = Run("compare SCENARIOS/baseline.json other.json --replications 3");
-    EXPECT_EQ(other.code, 2);
-    EXPECT_NE(other.err.find("other.json: /seed: expected 1, that of "), std::string::npos)
-        << other.err;
-    EXPECT_EQ(Run("compare SCENARIOS/baseline.json other.json --replications 0").code, 2);
+
+    EXPECT_EQ(Run("compare SCENARIOS/baseline.json SCENARIOS/optimised.json --replications 0").code,
+              2);
 }
 
 TEST_F(Program, CompareReadsSavedSeedsAndNoticesOutdatedOnes)
@@ -95,7 +91,6 @@ TEST_F(Program, CompareReadsSavedSeedsAndNoticesOutdatedOnes)
     EXPECT_EQ(nlohmann::json::parse(Run(saved + "3").out)["figures"], simulated["figures"]);
     EXPECT_EQ(simulated["figures"].back()["figure"], "throughput, 1/s");
     EXPECT_EQ(Run(saved + "4").code, 2);
-    EXPECT_NE(Run(saved + "1").err.find("add --replications 3"), std::string::npos);
 
     EXPECT_EQ(Run(command + "2").err.find("earlier comparison"), std::string::npos);
     EXPECT_NE(Run(command + "2 --set default_link.rtt=1ms").err.find("earlier comparison"),
@@ -160,7 +155,8 @@ TEST_F(Program, CompareSaysEachWarningOnce)
 
 TEST_F(Program, CompareSetsTheWaysOfClientsSideBySide)
 {
-    const auto run = Run("compare SCENARIOS/baseline.json --clients --json --proxy-restart 3s");
+    const auto run = Run("compare SCENARIOS/baseline.json --clients --json --proxy-restart 3s "
+                         "--set transport=message");
     ASSERT_EQ(run.code, 0) << run.err;
     const auto all = nlohmann::json::parse(run.out)["baseline"];
     std::map<std::string, nlohmann::json> ways;

@@ -24,11 +24,14 @@ TEST_F(Program, ExplainPrintsTheSumsInBothAccountingsOnRequest)
     EXPECT_NE(run.out.find("343.33 ms"), std::string::npos) << run.out;
 }
 
-TEST_F(Program, ExplainAsksForALeaderIfTheMembersElectOne)
+TEST_F(Program, ExplainCoversEveryLeaderIfNoneIsStated)
 {
-    const auto run = Run("explain SCENARIOS/baseline.json --set leader=");
-    EXPECT_EQ(run.code, 2);
-    EXPECT_NE(run.err.find("--leader"), std::string::npos) << run.err;
+    const auto run = Run("explain SCENARIOS/baseline.json --set leader= --json");
+    ASSERT_EQ(run.code, 0) << run.err;
+    // With e3 leading: through e1 250 + 160, e2 50 + 160, e3 110, and 160 to the nearest follower.
+    const auto byLeader = nlohmann::json::parse(run.out).at("mean_ms_by_leader");
+    EXPECT_NEAR(byLeader.at("e2"), 450, 0.1);
+    EXPECT_NEAR(byLeader.at("e3"), (410. + 210 + 110) / 3 + 160, 0.1);
     EXPECT_EQ(Run("explain SCENARIOS/baseline.json --set leader= --leader e3").code, 0);
 }
 

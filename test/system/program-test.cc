@@ -79,7 +79,7 @@ TEST_F(Program, RunsOnALoadedMachineGiveTheSameBytes)
         crowd.emplace_back([this, i] {
             const auto command = "cd '" + m_directory.string() +
                                  "' && '" ETCDLAB_PROGRAM "' run '" ETCDLAB_SOURCE_DIR
-                                 "/scenarios/lan.json' -o crowd-" +
+                                 "/scenarios/reference-lan.json' -o crowd-" +
                                  std::to_string(i) + " >/dev/null 2>&1";
             EXPECT_EQ(std::system(command.c_str()), 0);
         });

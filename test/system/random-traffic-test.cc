@@ -86,6 +86,7 @@ TEST_P(RandomTraffic, PoissonArrivalsQueueAsTheoryHasIt)
     const std::vector<std::string> busy = {"member.cpu.cores=1",
                                            "member.cpu.request=2ms",
                                            "member.cpu.batched_request=2ms",
+                                           "workload.arrivals=even",
                                            "workload.rate=250/s"};
     auto poisson = busy;
     poisson.emplace_back("workload.arrivals=poisson");

@@ -51,7 +51,8 @@ TEST_F(Reviews, TellZonesFromRegions)
     EXPECT_EQ(review["outage_ms"][0]["if_survived"], true);
     EXPECT_EQ(review["outage_ms"][0]["best"], review["outage_ms"][1]["best"]);
     // One healthy run, a lost region, and six kinds that hit either the leader or another member.
-    EXPECT_EQ(review["layouts"][0]["runs"], 14);
+    // The worst failover is then repeated until it has 20 runs.
+    EXPECT_EQ(review["layouts"][0]["runs"], 14 + 19);
 }
 
 TEST_F(Reviews, DoNotRewardALayoutForTheFailuresThatItDoesNotSurvive)
@@ -147,12 +148,13 @@ TEST(FailureEffect, IsAnOverloadIfOnlyReadsAreNotServed)
 {
     // A link carries 1 MB/s / (50 kB and 3.7 % of headers) = 19.3 reads a second. Two remain.
     const auto outcomeAt = [](const std::string& rate) {
-        return OutcomeOf(ReadScenarioText(
-            "{default_link: {rtt: 1ms, rate: 8Mbps}, transport: message, leader: e1, "
-            "workload: {put: 0, linearizable_range: 1, value_size: 50kB}, "
-            "faults: [{at: 5s, type: crash, target: e3}]}",
-            "reads.yaml",
-            {"workload.rate=" + rate}));
+        return OutcomeOf(
+            ReadScenarioText("{default_link: {rtt: 1ms, rate: 8Mbps}, transport: message, leader: "
+                             "e1, default_interfaces: false, "
+                             "workload: {put: 0, linearizable_range: 1, value_size: 50kB}, "
+                             "faults: [{at: 5s, type: crash, target: e3}]}",
+                             "reads.yaml",
+                             {"workload.rate=" + rate}));
     };
     EXPECT_LT(outcomeAt("33/s"), study::FailureEffect::UNSTABLE);
     EXPECT_EQ(outcomeAt("45/s"), study::FailureEffect::OVERLOADED);
@@ -312,7 +314,8 @@ TEST_F(Reviews, WaitForAProxyThatSeldomLooksForTheLeader)
 TEST_F(Reviews, MeasureEnoughWritesAmongManyReads)
 {
     // 50 writes take 167 s if one in a hundred of 30 requests per second is a write.
-    const auto review = Reviewed("zones.yaml --set workload.linearizable_range=99");
+    const auto review = Reviewed("zones.yaml --set workload.linearizable_range=99 --set "
+                                 "workload.arrivals=even --set workload.staggered=false");
     const std::string run = review["member-crash"][0]["run"];
     EXPECT_GT(review["runs"][run]["timeline"]["until"], 167'000);
 }
@@ -378,17 +381,14 @@ TEST_F(Reviews, DoNotChooseBetweenFailureRates)
     EXPECT_TRUE(outcome.err.starts_with("zones.yaml: expected a failure rate")) << outcome.err;
 }
 
-TEST_F(Reviews, SayWhenAnotherLeaderMayMissAnObjective)
+TEST_F(Reviews, HoldAnObjectiveAgainstTheSlowestLeader)
 {
     // A write from e1 takes one RTT to its quorum if e1 leads, and two of 40 ms if e3 does.
     Write("far.yaml",
           "{topology: {type: stacked, api_servers: [e1]}, default_link: {rtt: 40ms}, "
           "links: {e1-e2: {rtt: 1ms}}, transport: message, objectives: [write_mean_ms <= 60ms]}");
-    const auto isMarked = [this](const std::string& leader) {
-        return Run("run far.yaml" + leader).out.find("(may be chance)") != std::string::npos;
-    };
-    EXPECT_TRUE(isMarked(""));
-    EXPECT_FALSE(isMarked(" --set leader=e1"));
+    EXPECT_EQ(Run("run far.yaml").code, 4);
+    EXPECT_EQ(Run("run far.yaml --set leader=e1").code, 0);
 }
 
 TEST_F(Reviews, RefuseWrongInputWithItsLine)

@@ -22,7 +22,8 @@ class LengthOfRun : public ProgramFixture
     {
         std::filesystem::copy(CASES + "run-length", m_directory);
         Write("s.yaml",
-              "{default_link: {rtt: 1ms}, leader: e1, transport: message, workload: {rate: 20/s}}");
+              "{default_link: {rtt: 1ms}, leader: e1, transport: message, "
+              "workload: {rate: 20/s, arrivals: even}}");
         Write("k.yaml",
               "{topology: {type: stacked, sites: {a: [e1], b: [e2], c: [e3]}, "
               "workers: {a: 1, b: 1, c: 1}}, "
@@ -215,8 +216,8 @@ TEST_F(LengthOfRun, DoesNotChangeAVerdict)
 
 TEST_F(LengthOfRun, PutsEveryRequestIntoAPhase)
 {
-    const auto run = Summarized(
-        "optimised --fault move-leader:e1@10s --fault move-leader:e2@110s --duration 120s");
+    const auto run = Summarized("optimised --fault move-leader:e1@10s --fault move-leader:e2@110s "
+                                "--duration 120s --rate 10/s --set workload.arrivals=even");
     int inPhases = 0;
     for (const auto& phase : run["latency_by_phase_ms"])
     {
@@ -308,7 +309,7 @@ TEST_F(LengthOfRun, MeetsNoObjectiveThatItCannotCheck)
 TEST_F(LengthOfRun, DoesNotTakeThreeWritesForALag)
 {
     const auto run = Run("run baseline --set workload.put=5 --set workload.serializable_range=95 "
-                         "--rate 5/s --duration 24s");
+                         "--rate 5/s --duration 24s --set workload.arrivals=even");
     EXPECT_NE(run.out.find("(3 successful requests)"), std::string::npos);
     EXPECT_EQ(run.out.find("[lagging-member]"), std::string::npos);
 }

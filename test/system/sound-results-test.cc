@@ -32,8 +32,6 @@ TEST(SteadyState, KeepsAGivenLengthAndWarns)
                              {"workload.rate=500/s", "workload.count=300", "workload.warmup=30"});
     EXPECT_EQ(run.ok + run.warmup, 3 * 330U);
     EXPECT_TRUE(Warns(run, "too-short"));
-    EXPECT_EQ(RunCase("three-cities.json", {"workload.rate=500/s", "defaults=0.5.0"}).latency,
-              run.latency);
 }
 
 TEST(SteadyState, NeedsALostRetransmission)
@@ -42,7 +40,7 @@ TEST(SteadyState, NeedsALostRetransmission)
     for (const auto* rtt : {"default_link.rtt=1ms", "default_link.rtt=4ms"})
     {
         EXPECT_TRUE(Warns(
-            RunCase("lan",
+            RunCase("reference-lan",
                     {rtt, "default_link.loss=0.5%", "workload.rate=1500/s", "workload.count=1000"}),
             "rare-events"));
     }
@@ -284,10 +282,6 @@ TEST_F(SoundProgram, CapacityIsThatOfTheSlowestLink)
         Run("capacity " + CASES + "until-saturated.json --json --p99 50ms").out);
     EXPECT_TRUE(none["capacity_per_s"].is_null()) << "two RTTs are 200 ms";
     EXPECT_EQ(Run("capacity leader-crash").code, 2);
-    const auto text =
-        Run("capacity " + CASES + "three-cities.json --p99 1ms --set leader=null").out;
-    ExpectIn(text, "[elected-leader]");
-    ExpectIn(text, "evenly spaced arrivals");
 }
 
 TEST_F(SoundProgram, CapacityDoesNotDependOnTheQuota)

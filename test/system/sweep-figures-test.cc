@@ -62,7 +62,7 @@ TEST_F(SweepFigures, AMisspeltMetricStopsAFinishedSweepBeforeItTouchesAnything)
 
 TEST_F(SweepFigures, ReadsThatTheFirstPointDoesNotMakeAreEmptyCellsEverywhere)
 {
-    Write("plan.json", R"({"scenario": "lan",
+    Write("plan.json", R"({"scenario": "reference-lan",
         "settings": {"transport": "message", "workload.count": 50, "workload.warmup": 30},
         "axes": [{"grid": {"workload.linearizable_range": [0, 1], "workload.concurrency": [1, 2]}}],
         "metrics": {"reads": "/latency_ms/linearizable_range/all/p90",

@@ -2,6 +2,8 @@
 // The shipped plans say what the documents say they say.
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/sweep/sweep.h"
+#include "helper/scenario/document.h"
+#include "model/base/output-file.h"
 #include "test/system/files.h"
 
 #include <gtest/gtest.h>
@@ -46,8 +48,8 @@ TEST(SweepPlans, LeaderOrProxyIsAsCalculatedByHand)
     const TemporaryDirectory directory;
     const auto sweep = study::ReadSweep(PLANS / "leader-or-proxy.json");
     study::SweepStore store(directory.Path() / "a.db", sweep.plan, sweep.scenario);
-    const auto counts =
-        study::RunSweep(sweep, {.jobs = 2, .simulate = study::SimulationOfRuns(study::Ns3Simulator())}, store);
+    const auto counts = study::RunSweep(
+        sweep, {.jobs = 2, .simulate = study::SimulationOfRuns(study::Ns3Simulator())}, store);
     EXPECT_EQ(counts.ended, 54U);
     EXPECT_EQ(counts.failed, 0U);
     std::map<std::string, double> measured;
@@ -79,10 +81,16 @@ TEST(SweepPlans, ClientsAreAsCalculatedByHand)
     // us-east, us-west, europe; 0.1 ms from each API server to the member beside it.
     const double rtt[3][3] = {{0.1, 61.3, 67.9}, {61.3, 0.1, 118.9}, {67.9, 118.9, 0.1}};
     const TemporaryDirectory directory;
-    const auto sweep = study::ReadSweep(PLANS / "clients.json");
+    auto plan = ParseDocument(ReadInputFile(PLANS / "clients.json"), "clients.json").value;
+    plan["scenario"] = "three-regions";
+    plan["settings"] = {{"member.disk", "ideal"}, {"member.cpu", "ideal"}, {"workload.count", 300}};
+    WriteOutput({directory.Path() / "clients.json", EditedByPeople}, plan.dump());
+    const auto sweep = study::ReadSweep(directory.Path() / "clients.json");
     study::SweepStore store(directory.Path() / "a.db", sweep.plan, sweep.scenario);
     ASSERT_EQ(
-        study::RunSweep(sweep, {.jobs = 2, .simulate = study::SimulationOfRuns(study::Ns3Simulator())}, store).ended,
+        study::RunSweep(
+            sweep, {.jobs = 2, .simulate = study::SimulationOfRuns(study::Ns3Simulator())}, store)
+            .ended,
         12U);
     for (const auto& row : store.Rows())
     {
@@ -112,7 +120,9 @@ TEST(SweepPlans, WhatMattersIsASaltelliDesign)
 {
     const auto sweep = study::ReadSweep(PLANS / "what-matters.json");
     EXPECT_EQ(sweep.plan.points.size(), 63U * 7);
-    EXPECT_EQ(study::RunOnce(sweep, {100, 0}, study::SimulationOfRuns(study::Ns3Simulator())).status, study::RunStatus::OK);
+    EXPECT_EQ(
+        study::RunOnce(sweep, {100, 0}, study::SimulationOfRuns(study::Ns3Simulator())).status,
+        study::RunStatus::OK);
 }
 
 } // namespace

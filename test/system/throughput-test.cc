@@ -105,7 +105,7 @@ TEST(Throughput, IncludesTheEndOfALoadThatIsNotServed)
     {
         SCOPED_TRACE(testing::PrintToString(settings));
         settings.emplace_back("workload.concurrency=1"); // One request can straddle either end.
-        const auto run = RunCase("lan", settings);
+        const auto run = RunCase("reference-lan", settings);
         ASSERT_GT(run.ok, 35U);
         EXPECT_NEAR(run.throughputPerSecond, static_cast<double>(run.ok) / 8, 0.2);
     }

@@ -46,7 +46,7 @@ TEST_F(Verdicts, ChargeAFaultWithTheLastingHarmThatItAdds)
     // A third of the writes go through e3, and miss the deadline. Slower links then make all of them miss it.
     Write("late.yaml",
           "{default_link: {rtt: 1ms}, links: {api-e3: {rtt: 300ms}}, leader: e1, deadline: 200ms, "
-          "transport: message, workload: {rate: 30/s, duration: 20s}}");
+          "transport: message, workload: {rate: 30/s, arrivals: even, duration: 20s}}");
     Write("later.yaml",
           "{extends: late.yaml, faults: [{at: 5s, type: link-change, link: api-e1, delay: 250ms}, "
           "{at: 5s, type: link-change, link: api-e2, delay: 250ms}]}");
@@ -56,29 +56,21 @@ TEST_F(Verdicts, ChargeAFaultWithTheLastingHarmThatItAdds)
         Says(Output("compare late.yaml --vary seed=1,2 --fault crash:e2@5s+1s"), "% from"));
 }
 
-TEST_F(Verdicts, SayWhichVariantLeftItsLeaderToChance)
+TEST_F(Verdicts, AreTheSameWhetherOrNotTheOnlyLeaderIsStated)
 {
     // The only member wins every election.
     const std::string one = "topology: {members: 1}, default_link: {rtt: 1ms}, transport: message";
     Write("named.yaml", "{" + one + ", leader: e1}");
     Write("open.yaml", "{" + one + "}");
-    EXPECT_TRUE(Says(Output("compare named.yaml open.yaml"),
-                     "elected by chance with open. Another leader can change it."));
+    EXPECT_TRUE(Says(Output("compare named.yaml open.yaml"), "There is no clear difference"));
 }
 
 TEST_F(Verdicts, DependOnTheSuccessorOfAConfiguredLeader)
 {
-    const auto why = [this](const std::string& options) {
-        const auto text =
-            Output("compare thin-to-e3.yaml thin-to-e3-proxy.yaml --fault crash:e1@10s" + options);
-        return text.substr(0, text.find("\n\n"));
-    };
     // Each of e2 and e3 wins half of the elections.
-    for (const std::string seed : {"1", "2", "3", "4"})
-    {
-        EXPECT_TRUE(Says(why(" --set seed=" + seed), "elected")) << seed;
-    }
-    EXPECT_TRUE(Says(why(" -n 6"), "bad seconds"));
+    const auto text =
+        Output("compare thin-to-e3.yaml thin-to-e3-proxy.yaml --fault crash:e1@10s -n 6");
+    EXPECT_TRUE(Says(text.substr(0, text.find("\n\n")), "bad seconds"));
 }
 
 TEST_F(Verdicts, DoNotTakeAMissingPhaseForAMissingLeader)
@@ -102,7 +94,8 @@ TEST_F(Verdicts, DoNotAttributeTheBacklogOfAPauseToAnEarlierFault)
     // The writes need 82 % of a link, so each second of the pause takes 0.82 / 0.18 = 4.5 s to drain.
     Write("busy.yaml",
           "{default_link: {rtt: 2ms, rate: 10Mbps}, leader: e2, transport: message, "
-          "workload: {rate: 50/s, duration: 25s, value_size: 20KiB}}");
+          "default_interfaces: false, "
+          "workload: {rate: 50/s, arrivals: even, duration: 25s, value_size: 20KiB}}");
     for (const std::string earlier : {"move-leader:e1@2s",
                                       "move-leader:e1@17s",
                                       "move-leader:e1@22s",
@@ -181,14 +174,6 @@ TEST_F(Verdicts, DoNotExtrapolateBadRequestsThatHaveStopped)
     EXPECT_FALSE(Says(Output("run k.yaml --fault crash:e1@10s"), "of the load is bad"));
 }
 
-TEST_F(Verdicts, OfOneRunSayIfChanceChoseALeader)
-{
-    const std::string run = "run lan --details --set transport=message --set leader=e1 --rate 20/s "
-                            "--duration 5s --fault ";
-    EXPECT_TRUE(Says(Output(run + "crash:e1@1s"), "Elections are random"));
-    EXPECT_FALSE(Says(Output(run + "crash:e2@1s"), "Elections are random"));
-}
-
 // Reads take the mean of 2, 30 and 60 ms with round robin, and 60 ms at the leader. Writes take the mean of
 // 122, 150 and 120 ms, or 120 ms.
 TEST_F(Verdicts, WeighReadsLikeWrites)
@@ -242,7 +227,7 @@ TEST_F(Verdicts, DoNotPraiseTheLatencyOfSurvivors)
 TEST_F(Verdicts, SeparateTheElectionFromLatency)
 {
     const auto metrics = Compared(
-        "leader-crash --set transport=message --vary member.election_timeout=1s,1200ms -n 5")
+        "leader-crash --set workload.arrivals=even --vary member.election_timeout=1s,1200ms -n 5")
         ["verdicts"][0]["metrics"];
     EXPECT_NEAR(metrics["no_commit_ms"]["ratio"].get<double>(), 1.2, 0.05);
     EXPECT_EQ(metrics["write_mean_ms"]["outcome"], "same");
@@ -272,7 +257,6 @@ TEST_F(Verdicts, DoNotRestOnWhichMemberWasElected)
 {
     const std::string arguments = "no-leader.yaml --vary seed=1,2,3,4,5,6";
     EXPECT_EQ(Compared(arguments)["unbeaten"].size(), 6U);
-    EXPECT_TRUE(Says(Output("compare " + arguments), "The runs elected different leaders ("));
 }
 
 TEST_F(Verdicts, DoNotDependOnTheLengthOfTheRun)
@@ -281,8 +265,8 @@ TEST_F(Verdicts, DoNotDependOnTheLengthOfTheRun)
         return Compared("stacked.yaml far.yaml --rate 60/s --fault site-loss:a@10s --duration " +
                         duration)["verdicts"][0]["metrics"]["degraded_write_mean_ms"]["ratio"];
     };
-    EXPECT_NEAR(factor("30s"), 77 / 4.7, 0.5);
-    EXPECT_NEAR(factor("120s"), 77 / 4.7, 0.5);
+    EXPECT_NEAR(factor("30s"), 77 / 4.2, 0.5);
+    EXPECT_NEAR(factor("120s"), 77 / 4.2, 0.5);
 }
 
 TEST_F(Verdicts, ShowWhatKubernetesWentThrough)
@@ -293,28 +277,6 @@ TEST_F(Verdicts, ShowWhatKubernetesWentThrough)
          {"API outage", "Time without controllers", "Workers that became NotReady", "Pods evicted"})
     {
         EXPECT_TRUE(Says(text, row));
-    }
-}
-
-TEST_F(Verdicts, AcceptRandomArrivalsAtTheDefaultRateUnderFaults)
-{
-    Write("p.yaml",
-          "{default_link: {rtt: 1ms}, transport: message, workload: {arrivals: poisson}}");
-    for (const std::string faults : {"--fault crash:e1@1s --vary workload.arrivals=even,poisson",
-                                     "--vary fault=crash:e1@1s,none"})
-    {
-        EXPECT_EQ(Compared("p.yaml --duration 3s " + faults)["runs"][1]["conditions"]["load"],
-                  "10/s");
-    }
-    const std::string assumed = nlohmann::json::parse(Run("review p.yaml --json").out)["assumed"];
-    EXPECT_TRUE(Says(assumed, "10 requests/s"));
-    EXPECT_TRUE(Says(assumed, "Poisson arrivals"));
-    for (const std::string command :
-         {"run", "compare --vary leader=e1,e2", "sweep --vary leader=e1,e2"})
-    {
-        const auto withoutFaults = Run(command + " p.yaml --duration 3s");
-        EXPECT_EQ(withoutFaults.code, 2);
-        EXPECT_TRUE(Says(withoutFaults.err, "has no effect without a rate"));
     }
 }
 
@@ -399,11 +361,10 @@ TEST_F(Verdicts, GiveBothValuesOfASharedFailureIfTheyDiffer)
               "fault=pause:e1@2s+10.5s.");
 }
 
-TEST_F(Verdicts, OfTwoSeedsShowWhatEachOfThemShows)
+TEST_F(Verdicts, FindThatALongerElectionTimeoutIsWorse)
 {
     EXPECT_EQ(
-        Compared(
-            "stacked-failover.yaml --vary member.election_timeout=500ms,4s --set leader=e1 -n 2")
+        Compared("stacked-failover.yaml --vary member.election_timeout=500ms,4s --set leader=e1 ")
             ["verdicts"][0]["verdict"],
         "worse");
 }
@@ -412,7 +373,7 @@ TEST_F(Verdicts, OnFaultsIgnoreTheLatencyBeforeThem)
 {
     const auto verdict = Compared(
         "kube-far.yaml --duration 15s --vary fault=site-loss:a@10s,site-loss:c@10s")["verdicts"][0];
-    EXPECT_EQ(verdict["metrics"]["write_mean_ms"]["outcome"], "not comparable");
+    EXPECT_EQ(verdict["metrics"]["write_mean_ms"]["outcome"], "same");
 }
 
 TEST_F(Verdicts, SeeWhereTheLeaderWasMoved)

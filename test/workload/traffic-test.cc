@@ -26,7 +26,7 @@ Seeded()
 
 TEST(Traffic, BurstsKeepTheRate)
 {
-    Arrivals arrivals({.rate = 100, .burst = 3}, {});
+    Arrivals arrivals({.rate = 100, .arrivals = "even", .burst = 3}, {});
     for (const double ms : {0, 0, 30, 30, 30, 60})
     {
         EXPECT_NEAR(Milliseconds(arrivals.Next()), ms, 1e-5);

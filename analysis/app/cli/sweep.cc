@@ -12,6 +12,7 @@
 #include "analysis/report/sweep/sweep-table.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/batch/batch.h"
+#include "analysis/study/compare/comparison.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/sweep/merge.h"
 #include "analysis/study/sweep/same-model.h"
@@ -46,7 +47,7 @@ struct SweepOrVaryOptions : SweepCommandOptions
     std::vector<std::string> vary;
     std::vector<std::string> settings;
     study::Shorthand shorthand;
-    std::uint64_t replications = 1;
+    std::uint64_t replications = 0; //!< 0 if the user leaves it open.
     std::vector<std::string> keep;
     std::string by;
     bool details = false;
@@ -59,12 +60,21 @@ SweepOf(const SweepOrVaryOptions& options)
     {
         return study::ReadSweep(options.plan);
     }
-    return study::VariedSweep(
-        options.plan,
-        study::VariantsOf(
-            study::ReaderOf(options.plan), options.settings, options.shorthand, options.vary),
-        options.replications,
-        options.keep);
+    const auto variants = study::VariantsOf(
+        study::ReaderOf(options.plan), options.settings, options.shorthand, options.vary);
+    auto sweep = study::VariedSweep(
+        options.plan, variants, std::max<std::uint64_t>(1, options.replications), options.keep);
+    // A run has many requests, but only one sample of each failover.
+    for (std::size_t point = 0; options.replications == 0 && point < sweep.plan.points.size();
+         ++point)
+    {
+        if (sweep.ScenarioOf({point, 0}).HasFaults())
+        {
+            return study::VariedSweep(
+                options.plan, variants, study::DEFAULT_REPLICATIONS, options.keep);
+        }
+    }
+    return sweep;
 }
 
 void
@@ -197,12 +207,12 @@ AddSweepCommand(CLI::App& app)
     auto ofScenario = AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
     ofScenario.push_back(command->get_option("--set"));
-    ofScenario.push_back(
-        command
-            ->add_option("-n,--replications",
-                         options->replications,
-                         "With --vary: runs of each combination, with consecutive seeds [1]")
-            ->check(CLI::Range(std::uint64_t{1}, study::MOST_REPLICATIONS)));
+    ofScenario.push_back(command
+                             ->add_option("-n,--replications",
+                                          options->replications,
+                                          "With --vary: repetitions of each combination, with "
+                                          "consecutive seeds [1, or 5 with faults]")
+                             ->check(CLI::Range(std::uint64_t{1}, study::MOST_REPLICATIONS)));
     ofScenario.push_back(
         AddRepeatable(*command,
                       "--keep",

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <unistd.h>
 
 namespace etcdlab::study
 {
@@ -271,8 +272,7 @@ SaveEveryLeader(const fs::path& directory,
     for (const auto& earlier : LeaderDirectoriesIn(directory))
     {
         RemoveResults(earlier);
-        std::error_code hasOtherFiles;
-        fs::remove(earlier, hasOtherFiles);
+        ::rmdir(earlier.c_str()); // It stays if the user has put files there.
     }
     auto single = AsSingleRun(scenario, runs.front().facts);
     for (std::size_t i = 1; i < runs.size(); ++i)

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/migrate/recorded-scenario.h"
 
-#include "helper/scenario/dependent-defaults.h"
-#include "helper/scenario/document.h"
 #include "helper/scenario/migrate/older-defaults.h"
 #include "model/base/versions.h"
 
@@ -18,11 +16,17 @@ namespace
 /// No scenario has this key. It only carries a lab's release to MigrateAssignedScenario.
 constexpr const char* ASSIGNED_BY = "assigned_by";
 
+bool
+Gives(const nlohmann::json& block, const char* key)
+{
+    return block.contains(key) && !block.at(key).is_null();
+}
+
 void
 GiveDefaultsBefore080(nlohmann::json& scenario, bool hasTls)
 {
     const nlohmann::json values = {{"/transport", "tcp"},
-                                   {"/leader", Scenario::ELECTED},
+                                   {"/leader", "elected"},
                                    {"/default_interfaces", false},
                                    {"/client/tls", hasTls},
                                    {"/workload/arrivals", "even"},
@@ -54,10 +58,16 @@ KeepPrivateLinks(nlohmann::json& links)
     }
 }
 
-/// It was a closed loop, except that 0.7.0 had an open one under faults.
+/// For a scenario that states none. It was a closed loop, except that 0.7.0 had an open one under faults.
 void
 GiveLoadOfRelease(nlohmann::json& scenario, Release release)
 {
+    const auto workload = scenario.value("workload", nlohmann::json());
+    if (std::ranges::any_of(std::array{"rate", "concurrency", "think_time", "count"},
+                            [&workload](const char* key) { return Gives(workload, key); }))
+    {
+        return;
+    }
     const bool hasFaults =
         Gives(scenario, "random_faults") || !scenario.value("faults", nlohmann::json()).empty();
     if (release == Release{0, 7, 0} && hasFaults && !Gives(scenario, "kubernetes"))
@@ -107,10 +117,7 @@ MigrateAssignedScenario(nlohmann::json& scenario)
         return;
     }
     scenario.erase(ASSIGNED_BY);
-    if (HasDefaultLoad(scenario))
-    {
-        GiveLoadOfRelease(scenario, *release);
-    }
+    GiveLoadOfRelease(scenario, *release);
     if (*release <= Release{0, 5, 0}) // Its lengths were fixed.
     {
         scenario.emplace("automatic", nullptr);

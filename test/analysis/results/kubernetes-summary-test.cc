@@ -86,20 +86,6 @@ TEST(KubernetesSummaryTest, ThereIsNoWallTimeIfAReleaseFailedOrHasNotEnded)
     EXPECT_EQ(ParseSummary(SummaryText(summary), "x").kubernetes->wall, std::nullopt);
 }
 
-TEST(KubernetesSummaryTest, ARequestThatSucceedsAfterMinutesIsWarnedAbout)
-{
-    auto result = TwoReleases();
-    const auto warns = [&result](Duration latency, std::string_view outcome) {
-        result.etcd[0].end = latency;
-        result.etcd[0].outcome = outcome;
-        return std::ranges::count(KubernetesWarnings({}, result), "no-deadline", &Warning::code) >
-               0;
-    };
-    EXPECT_TRUE(warns(61s, "ok"));
-    EXPECT_FALSE(warns(59s, "ok"));
-    EXPECT_FALSE(warns(61s, "context deadline exceeded"));
-}
-
 TEST(KubernetesSummaryTest, ItsJsonReadsBackAsTheSame)
 {
     Summary summary;

@@ -118,6 +118,7 @@ TEST_F(OwnFaults, TheThroughputOfAClientThatHangsCountsUntilTheStopTime)
 TEST_F(OwnFaults, ALinkThatTheProgramFailsIsNoOverload)
 {
     Default("etcdlab::KvClient::Rate", "50");
+    Default("etcdlab::KvClient::Arrivals", "even");
     const auto members = Install();
     const auto ip = clients.Get(0)->GetObject<ns3::Ipv4>();
     ns3::Simulator::Schedule(ns3::Seconds(7), [ip] { ip->SetDown(1); });

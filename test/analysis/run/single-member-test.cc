@@ -20,7 +20,7 @@ PutsThrough(const std::string& fault, const std::string& member, std::uint64_t s
     // RunScenario throws if Raft, or what clients saw, was wrong.
     return RunScenario(ReadScenarioText(R"({"topology": {"type": "stacked", "members": 1},
         "transport": "message", "default_link": {"rtt": "1ms"},
-        "workload": {"count": 1000, "rate": "100/s"}, "client": {"retry": "clientv3"},
+        "workload": {"count": 1000, "rate": "100/s", "arrivals": "even"}, "client": {"retry": "clientv3"},
         "member": )" + member + R"(, "faults": [)" +
                                             fault + R"(], "seed": )" + std::to_string(seed) + "}",
                                         "single"))

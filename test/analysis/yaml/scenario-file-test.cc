@@ -46,7 +46,6 @@ TEST(ScenarioFile, HasOnlyWhatDiffersFromTheDefaults)
         "faults": [{"type": "crash", "target": "leader", "at": "10s"}]})",
                                            "mine.json");
     EXPECT_EQ(ScenarioFileText(scenario, "out.yml"), R"(name: mine
-defaults: "0.7.0"
 topology:
   type: stacked
   members: [fra, "no", nyc]

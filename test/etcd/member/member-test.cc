@@ -114,7 +114,8 @@ TEST(Member, OneCoreServesOneRequestAtATimeAndWakeupsOverlap)
     auto settings = WorkloadOf("serializable_range");
     settings.push_back(
         R"(member.cpu={"cores":1,"request":"10ms","batched_request":"10ms","request_wakeup":"5ms"})");
-    settings.push_back("workload.rate=1/s");
+    settings.insert(settings.end(),
+                    {"workload.rate=1/s", "workload.arrivals=even", "workload.staggered=false"});
     settings.push_back("topology.api_servers=[\"a\",\"b\",\"c\",\"d\"]");
     settings.push_back(R"(links={"api-e1":null,"api-e2":null,"api-e3":null})");
     settings.push_back(R"(default_link={"rtt":"50ms"})");

@@ -68,7 +68,8 @@ RunScript(std::vector<Request> requests,
                      "workload.count=" + std::to_string(script.size()),
                      "client.balancer=pinned",
                      "client.pinned_endpoint=e1"});
-    const auto scenario = ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/lan.json", settings);
+    const auto scenario =
+        ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/reference-lan.json", settings);
     World world(scenario);
     std::vector<Ended> all;
     world.OnRequestEnded([&](auto, const RequestRecord& record, const Request&, const KvReply*) {
@@ -132,12 +133,13 @@ TEST(Limits, AMemberThatIs5000EntriesBehindTakesNoMore)
 {
     // Three clients put 1000 a second each through a member of their own. e3 applies 100 a second: its gap grows by 2900 a
     // second and is 5000 after 1.7 s. What it has taken by then is applied too late, and times out.
-    const auto scenario = ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/lan.json",
+    const auto scenario = ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/reference-lan.json",
                                            {"topology.type=stacked",
                                             "client.endpoints=local",
                                             "member_overrides.e3={\"cpu\":{\"apply\":\"10ms\"}}",
                                             "workload.concurrency=1",
                                             "workload.rate=1000/s",
+                                            "workload.staggered=false",
                                             "workload.warmup=0",
                                             "workload.count=3000"});
     World world(scenario);

@@ -116,7 +116,7 @@ class LeaseTest : public testing::Test
 
 TEST_F(LeaseTest, ALeaseThatNobodyKeepsGoesAfterItsTimeToLiveAndTheNextLookOfTheLeader)
 {
-    Build("lan", {"member.disk=ideal"});
+    Build("reference-lan", {"member.disk=ideal"});
     At(5s, [&] { Connect("e1"); });
     At(5200ms, [&] { Grant(5); });
     At(6s, [&] {
@@ -133,7 +133,7 @@ TEST_F(LeaseTest, ALeaseThatNobodyKeepsGoesAfterItsTimeToLiveAndTheNextLookOfThe
 
 TEST_F(LeaseTest, ALeaseThatIsKeptAliveStaysAndOneThatIsNotGoes)
 {
-    Build("lan");
+    Build("reference-lan");
     At(5s, [&] { Connect("e1"); });
     At(5200ms, [&] { Grant(3); });
     At(5300ms, [&] { KeepAlive(); });
@@ -183,7 +183,7 @@ TEST_F(LeaseTest, KeepingAliveAtTheLeaderTakesOneRoundTripAndThroughAFollowerOne
 
 TEST_F(LeaseTest, ALeaseThatIsKeptSurvivesAChangeOfLeader)
 {
-    Build("lan");
+    Build("reference-lan");
     At(5s, [&] { Connect("e2"); });
     At(5200ms, [&] { Grant(4); });
     At(5300ms, [&] { KeepAlive(); });
@@ -200,7 +200,7 @@ TEST_F(LeaseTest, ALeaseThatIsKeptSurvivesAChangeOfLeader)
 
 TEST_F(LeaseTest, ANewLeaderGivesEveryLeaseItsWholeTimeAgain)
 {
-    Build("lan");
+    Build("reference-lan");
     At(5s, [&] { Connect("e2"); });
     At(5200ms, [&] { Grant(5); });
     Duration elected{0};
@@ -224,7 +224,7 @@ TEST_F(LeaseTest, ANewLeaderGivesEveryLeaseItsWholeTimeAgain)
 TEST_F(LeaseTest, AMemberThatComesBackGivesNoLeaseMoreTime)
 {
     // It publishes itself by an entry that no client asked for, which is not the first one of a term.
-    Build("lan", {"member.disk=ideal"});
+    Build("reference-lan", {"member.disk=ideal"});
     At(5s, [&] { Connect("e1"); });
     At(5200ms, [&] { Grant(5); });
     At(6s, [&] { Member(3).Crash(); });
@@ -239,7 +239,7 @@ TEST_F(LeaseTest, AMemberThatComesBackGivesNoLeaseMoreTime)
 
 TEST_F(LeaseTest, ARevokedLeaseIsGoneWithItsKeysOnAllMembers)
 {
-    Build("lan");
+    Build("reference-lan");
     At(5s, [&] { Connect("e3"); });
     At(5200ms, [&] { Grant(60); });
     std::string second;
@@ -266,7 +266,7 @@ TEST_F(LeaseTest, ARevokedLeaseIsGoneWithItsKeysOnAllMembers)
 
 TEST_F(LeaseTest, AWorkloadsKeysLiveAsLongAsItsLeasesAreKept)
 {
-    Build("lan", {"workload.leases=3", "workload.lease_ttl=3s"});
+    Build("reference-lan", {"workload.leases=3", "workload.lease_ttl=3s"});
     m_world->Run();
     const auto& store = Member(1).GetStore();
     RangeRequest all;
@@ -288,7 +288,7 @@ class LeaderWithAStuckDisk : public LeaseTest,
 TEST_P(LeaderWithAStuckDisk, RenewsOnlyInOldReleases)
 {
     // A put of the ninth second stops e1's loop. The client asks every 3 s.
-    Build("lan",
+    Build("reference-lan",
           {std::string("member.version=") + GetParam().first, "member.backend.batch_interval=1h"});
     At(5s, [this] { Connect("e1"); });
     At(6s, [this] { Grant(9); });
@@ -306,7 +306,7 @@ INSTANTIATE_TEST_SUITE_P(Releases,
 TEST_F(LeaseTest, AClientLooksForOverdueLeasesEverySecond)
 {
     // The first answer is due 5 s after the start. At that moment it is not yet late.
-    Build("lan");
+    Build("reference-lan");
     At(5s, [this] { Member(3).Crash(); });
     At(6s, [this] {
         Connect("e3");

@@ -94,7 +94,8 @@ class WatchedWorld
 {
   public:
     explicit WatchedWorld(const std::vector<std::string>& settings)
-        : m_scenario(ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/lan.json", settings)),
+        : m_scenario(
+              ReadScenarioFile(ETCDLAB_SOURCE_DIR "/scenarios/reference-lan.json", settings)),
           world(m_scenario)
     {
         world.OnWatch([this](auto client, const WatchNews& news) {

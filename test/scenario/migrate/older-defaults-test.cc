@@ -33,7 +33,7 @@ TEST(OlderDefaults, AreThoseOfTheFirstRelease)
 
     const auto cluster = WrittenFor("0.1.0", R"(, "kubernetes": {})");
     EXPECT_EQ(cluster.kubernetes->version, "1.20");
-    EXPECT_EQ(cluster.client.tls, false);
+    EXPECT_EQ(cluster.client.tls, true) << "a correction";
 
     EXPECT_EQ(WrittenFor("0.1.0", R"(, "random_faults": {})").randomFaults->since, "warmup");
 }

@@ -56,15 +56,16 @@ AdviceOnTable(const std::string& table, const std::string& more = "{}")
 }
 
 // While a leads, its API server waits 2 ms for b, and that of b 2 + 2 ms. Without a, b waits 42 ms
-// for the witness, and twice if that leads. Links take some 0.01 ms to send.
+// for the witness, and twice if that leads. An fsync adds 1.65 ms, and the CPUs about 0.5 ms.
 TEST(AdviceAnswers, SayWhatAWriteCostsFromEachSiteBeforeAndAfterALoss)
 {
     auto best =
         AdviceOnTable(",a,b,w\na,,2,40\nb,,,42\n", R"({"api_servers": ["a", "b"]})")["choices"][0];
-    EXPECT_NEAR(best["leaders"]["a"]["from"]["a"], 2, 0.03);
-    EXPECT_NEAR(best["leaders"]["a"]["from"]["b"], 4, 0.03);
-    EXPECT_NEAR(best["losses"]["a"]["leaders"]["b"]["mean_ms"], 42, 0.03);
-    EXPECT_NEAR(best["losses"]["a"]["leaders"]["w"]["mean_ms"], 84, 0.03);
+    const double fromLeader = best["leaders"]["a"]["from"]["a"];
+    EXPECT_NEAR(fromLeader, 2 + 1.65 + 0.5, 0.15);
+    EXPECT_NEAR(best["leaders"]["a"]["from"]["b"], fromLeader + 2, 0.3);
+    EXPECT_NEAR(best["losses"]["a"]["leaders"]["b"]["mean_ms"], fromLeader + 40, 0.3);
+    EXPECT_NEAR(best["losses"]["a"]["leaders"]["w"]["mean_ms"], fromLeader + 82, 0.3);
     EXPECT_EQ(best["sites"][2].dump(),
               R"({"api_servers":[],"in_scenario":"w","members":["e3"],"name":"w"})");
     EXPECT_EQ(best["to_type"][1]["topic"], "witness");

@@ -112,7 +112,7 @@ TEST(CompareAnswers, AnOutageIsNotReportedAsASpeed)
         verdict({"name=B", R"(faults=[{"type": "crash", "target": "e2", "at": "2s"}])"});
     EXPECT_EQ(crash.at("only_speed"), false);
     EXPECT_TRUE(
-        crash.at("sentence").get<std::string>().starts_with("In A, the cluster is more available"))
+        crash.at("sentence").get<std::string>().starts_with("In A, the cluster tolerates more"))
         << crash;
 }
 

@@ -112,11 +112,10 @@ TEST_P(RandomSites, AddedMembersGiveThePlacementOfAdvise)
                 grown = Changed(grown, {{"do", "add-member"}, {"site", site.at("in_scenario")}});
             }
         }
-        // Requests that arrive at once are handled in the order of their nodes, some microseconds apart.
+        // The members have other names, and so other random streams.
+        const double placed = SideAnswer(Asked(five.at("scenario").dump()), m_watch).at("mean_ms");
         EXPECT_NEAR(
-            SideAnswer(Asked(grown), m_watch).at("mean_ms").get<double>(),
-            SideAnswer(Asked(five.at("scenario").dump()), m_watch).at("mean_ms").get<double>(),
-            0.01)
+            SideAnswer(Asked(grown), m_watch).at("mean_ms").get<double>(), placed, 0.01 * placed)
             << table << grown;
     }
 }

@@ -29,7 +29,7 @@ RunWithScenario(const MadeRun& made)
     auto run = made.Reported();
     run.scenario =
         ReadScenarioText(R"({"default_link": {"rtt": "20ms"}, "links": {"api-e3": {"rtt": "100ms"}},
-                                        "member": {"disk": "ideal", "cpu": "ideal"}})",
+                                        "member": {"disk": "ideal", "cpu": "ideal"}, "transport": "tcp"})",
                          "mine");
     return run;
 }
@@ -46,9 +46,10 @@ TEST(RunsReport, KeepsNamesAsText)
 
 TEST(RunsReport, StatesWhatItsScenarioAssumes)
 {
-    EXPECT_TRUE(RunsReport({RunWithScenario(MadeRun())}, {NoWhatIf})
-                    .foot.ends_with(" Assumed: ideal disk (no fsync latency), ideal CPU (no "
-                                    "processing time), tcp transport, etcd 3.6."));
+    EXPECT_TRUE(
+        RunsReport({RunWithScenario(MadeRun())}, {NoWhatIf})
+            .foot.ends_with(" Assumed: 30 requests/s (Poisson), ideal disk (no fsync latency), "
+                            "ideal CPU (no processing time), etcd 3.6, TLS, tcp transport."));
     EXPECT_TRUE(RunsReport({MadeRun().Reported()}, {NoWhatIf}).foot.ends_with("not measured."));
 }
 

@@ -17,7 +17,8 @@ using namespace std::chrono_literals;
 
 /// Its place among the parts of a document, after the timelines, the short summary, the further findings
 /// and the table of Kubernetes.
-constexpr std::size_t RESULTS_BLOCK = 4;
+constexpr std::size_t TIMELINE = 2;
+constexpr std::size_t RESULTS_BLOCK = 6;
 
 Summary
 Answered(std::uint64_t ok)
@@ -144,7 +145,7 @@ TEST(RunText, DrawsTheWorstStateInEachCellOfATimeline)
         {{7010ms, 12s}, OutageReason::CUT_OFF, 0.5},
         {.time = {32s, 37s}, .reason = OutageReason::NOT_RUNNING, .downAtEnd = true}};
     run.facts.clients = {.end = 32s, .badTime = 3s, .periods = {{{7s, 8s}, 1}, {{8s, 12s}, 0.5}}};
-    EXPECT_EQ(Printed(RunDocument(run).parts.at(0)),
+    EXPECT_EQ(Printed(RunDocument(run).parts.at(TIMELINE)),
               "                  0 s       10        20        30\n"
               "  Quorum          ███████████████████████████████████\n"
               "  Commit          █████·█████████████████████████████  except for 10 ms\n"
@@ -208,30 +209,31 @@ AssumedWith(const std::vector<std::string>& settings)
 TEST(AssumptionsLine, NamesDiskCpuTransportAndVersion)
 {
     EXPECT_EQ(AssumedWith({}),
-              "ssd disk (fsync p99 2.48 ms), 4 uncalibrated CPU cores, tcp transport, etcd 3.6.");
+              "30 requests/s (Poisson), ssd disk (fsync p99 2.48 ms), 4 uncalibrated CPU cores, "
+              "etcd 3.6, TLS, auto transport.");
     EXPECT_EQ(AssumedWith({"member.disk.sync_times=p50 1ms, p99 20ms",
                            "member.cpu.cores=1",
+                           "client.tls=false",
                            "transport=message"}),
-              "custom disk (fsync p99 20 ms; slow fsyncs do not come in bursts), 1 uncalibrated "
-              "CPU core, "
-              "message transport, etcd 3.6.");
+              "30 requests/s (Poisson), custom disk (fsync p99 20 ms; slow fsyncs do not come in "
+              "bursts), 1 uncalibrated CPU core, etcd 3.6, no TLS, message transport.");
     EXPECT_EQ(
         AssumedWith(
             {R"(member_overrides.e2={"disk": "hdd", "cpu": {"cores": 2}, "version": "3.5"})"}),
-        "disks that differ by member (fsync p99 2.48 to 16.6 ms), 2 to 4 CPU cores, tcp transport, "
-        "etcd 3.5 and 3.6.");
+        "30 requests/s (Poisson), disks that differ by member (fsync p99 2.48 to 16.6 ms), 2 to 4 "
+        "CPU cores, etcd 3.5 and 3.6, TLS, auto transport.");
 }
 
 TEST(AssumptionsLine, DescribesTheArrivalsOfAnOpenLoop)
 {
-    const std::string even = "etcd 3.6, evenly spaced arrivals.";
-    const std::string crash = R"(faults=[{"type": "crash", "at": "5s", "target": "e1"}])";
-    EXPECT_TRUE(AssumedWith({"workload.rate=10/s"}).ends_with(even));
-    EXPECT_TRUE(AssumedWith({"topology.type=stacked", crash}).ends_with(even));
-    EXPECT_TRUE(AssumedWith({"topology.type=stacked", "workload.rate=10/s"})
-                    .ends_with("that coincide on all API servers (see workload.staggered)."));
-    EXPECT_TRUE(AssumedWith({crash, "workload.arrivals=poisson", "workload.burst=10"})
-                    .ends_with("etcd 3.6, Poisson arrivals of 10 requests each."));
+    const auto load = [](const std::vector<std::string>& settings) {
+        const auto line = AssumedWith(settings);
+        return line.substr(0, line.find(", ssd disk"));
+    };
+    EXPECT_EQ(load({"topology.type=stacked"}), "30 requests/s (Poisson)");
+    EXPECT_EQ(load({"topology.type=stacked", "workload.rate=5/s"}), "15 requests/s (Poisson)");
+    EXPECT_EQ(load({"workload.arrivals=even"}), "30 requests/s (evenly spaced)");
+    EXPECT_EQ(load({"workload.concurrency=4"}), "4 requests in flight");
 }
 
 TEST(RunText, WithoutAnAnswerSaysSo)

@@ -3,6 +3,7 @@
 #include "analysis/closed-form/scenario-form.h"
 #include "analysis/study/advise/cluster.h"
 #include "analysis/study/advise/placements.h"
+#include "helper/ideal-member.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <gtest/gtest.h>
@@ -159,7 +160,8 @@ TEST(Placements, NeedTimesBetweenTheirSites)
 TEST(Placements, TheClosedFormIsTheMeanOverLeaders)
 {
     auto scenario = FirstOf(Sites(3), {3});
-    scenario.member.disk.syncMin = scenario.member.disk.syncMax = 0ms;
+    scenario.member.disk = IdealMember().disk;
+    scenario.member.cpu = IdealMember().cpu;
     const auto estimate = EstimateOf(scenario, "put");
     EXPECT_EQ(estimate.fatal, 0U);
     ASSERT_TRUE(estimate.mean);

@@ -66,8 +66,8 @@ TEST(ScenarioChange, AStrikeOnlyMakesTheRunLonger)
     // 210 s, and a put in 450.05 ms.
     EXPECT_EQ(PartAfter("baseline", "crash member=e2 at=200s", "/workload"),
               "{'concurrency':1,'count':467}");
-    EXPECT_EQ(PartAfter("lan", "pause member=e2 at=1h", "/workload"),
-              "{'concurrency':16,'count':100000}");
+    EXPECT_EQ(PartAfter("reference-lan", "pause member=e2 at=1h", "/workload"),
+              "{'arrivals':'even','concurrency':16,'count':100000}");
     EXPECT_EQ(PartAfter("idle-cluster", "pause member=e2 at=1h", "/kubernetes/duration"),
               "'3610s'");
 }
@@ -169,14 +169,14 @@ TEST(ScenarioChange, AProxyComesAndGoes)
 
 TEST(ScenarioChange, SettingsMakeRoomForThemselves)
 {
-    EXPECT_EQ(PartAfter("lan", "set path=workload.rate value=20", "/workload"),
-              "{'count':3000,'rate':'20/s'}");
+    EXPECT_EQ(PartAfter("seed", "set path=workload.rate value=20", "/workload"), "{'rate':'20/s'}");
     EXPECT_EQ(PartAfter("partition", "set path=workload.concurrency value=4", "/workload/rate"),
               "null");
     EXPECT_EQ(PartAfter("lan", "set path=leader value=", "/leader"), "null");
-    EXPECT_EQ(PartAfter("seed", "load of=reads", "/workload"), "{'linearizable_range':1,'put':0}");
+    EXPECT_EQ(PartAfter("seed", "load of=reads", "/workload"),
+              "{'concurrency':1,'linearizable_range':1,'put':0}");
     EXPECT_EQ(PartAfter("serializable-reads", "load of=both", "/workload"),
-              "{'serializable_range':1}");
+              "{'concurrency':1,'serializable_range':1}");
     EXPECT_NO_THROW(TextAfter(TANGLED_SCENARIO,
                               "set path=member.heartbeat_interval value=500 set "
                               "path=member.election_timeout value=5000"));

@@ -213,7 +213,7 @@ test("outages are those of the results, on the clock of the faults", async () =>
 });
 
 const underFaults = (...faults) =>
-  runOf([], JSON.stringify({ extends: "leader-crash", transport: "message", workload: { count: 200 }, faults }));
+  runOf([], JSON.stringify({ extends: "leader-crash", workload: { count: 200, arrivals: "even" }, faults }));
 
 test("the headline follows the timelines, whatever caused an outage", async () => {
   const lossy = (...links) =>
