@@ -272,6 +272,8 @@ struct RunResult
     /// A link that carries about as much as TCP can with its packet loss.
     std::optional<Utilization> lossBound = {};
     QuorumRule quorum = {};
+    /// Such as "e1-e2", if the transport `message` dropped packets at the queue of a link.
+    std::string overflowedLink = {};
 };
 
 } // namespace etcdlab

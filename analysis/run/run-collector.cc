@@ -15,6 +15,7 @@
 #include "helper/scenario/control-plane.h"
 #include "helper/unreachable-members.h"
 #include "model/simulator/clock.h"
+#include "model/transport/message/message-wan.h"
 
 #include <algorithm>
 #include <iterator>
@@ -216,6 +217,21 @@ UnreachableWarnings(World& world)
     return warnings;
 }
 
+/// See RunResult::overflowedLink.
+std::string
+OverflowedLink(const Wan& wan)
+{
+    for (const auto& [ends, link] : wan.Links())
+    {
+        const auto* simplified = dynamic_cast<const MessageLink*>(link.get());
+        if (simplified != nullptr && simplified->HasOverflowed())
+        {
+            return ends.first + "-" + ends.second;
+        }
+    }
+    return "";
+}
+
 } // namespace
 
 RunCollector::RunCollector(World& world, Options options)
@@ -264,6 +280,7 @@ RunCollector::Collect(RunResult& result)
     result.quorum = scenario.Quorum();
     result.facts.warnings = m_unreachable;
     result.load = CollectLoad(scenario, m_world.GetWan(), m_warmup);
+    result.overflowedLink = OverflowedLink(m_world.GetWan());
     CollectLines(m_world.GetWan(), Now(), result);
     if (m_sampler)
     {

@@ -419,15 +419,11 @@ class Checker
                                    "does not wait for responses: remove one of them (--set "
                                    "workload.concurrency=1 resets this one)");
             }
-            // A saved scenario states the default arrivals, and a rate of 0/s.
-            const auto written = m_document.value.value("workload", nlohmann::json());
-            const bool asksForArrivals = workload.arrivals != "even" &&
-                                         Gives(written, "arrivals") && !Gives(written, "rate");
-            if (workload.rate == 0 && (asksForArrivals || workload.burst > 1))
+            if (workload.rate == 0 && workload.burst > 1)
             {
-                throw SettingError(workload.burst > 1 ? "burst" : "arrivals",
+                throw SettingError("burst",
                                    "has no effect without a rate: add one, such as \"rate\": "
-                                   "\"100/s\", or remove workload.arrivals and workload.burst");
+                                   "\"100/s\", or remove workload.burst");
             }
         }
         catch (const SettingError& error)

@@ -411,7 +411,7 @@ TEST(ScenarioReference, ShowsTypesAndDefaults)
     for (const char* row : {"| `member.heartbeat_interval` | duration | `\"100ms\"` | ",
                             "| `links.NAME.rate` | bandwidth | `\"1Gbps\"` | ",
                             "| `workload.rate` | rate | `\"0/s\"` | ",
-                            "| `workload.arrivals` | `even`, `poisson` | `\"poisson\"` | ",
+                            "| `workload.arrivals` | `poisson`, `even` | `\"poisson\"` | ",
                             "| `topology.members` | list or integer (1 to 25) | ",
                             "| `seed` | integer | `1` | ",
                             "| `proxy` | object | `null` | "})

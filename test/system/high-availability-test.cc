@@ -349,7 +349,7 @@ TEST(Headlines, OfAComparisonAreAboutTheApiRatherThanEtcd)
     const auto all = study::ContendersOf(sides);
     const auto verdict = study::VerdictOf(all[0].runs, all[1].runs);
     ASSERT_NE(verdict.First(study::Contrast::BETTER), nullptr);
-    EXPECT_EQ(verdict.First(study::Contrast::BETTER)->metric->name, "disrupted_s");
+    EXPECT_EQ(verdict.First(study::Contrast::BETTER)->metric->name, "bad_s");
 }
 
 TEST(Workers, SeparateEventsDoNotReachEtcd)

@@ -161,6 +161,17 @@ TEST_F(Invariance, ACongestedLinkHasAShortQueueAndGetsPackets)
     EXPECT_EQ(runs[0]["transport"], "tcp") << "one comparison has one transport";
 }
 
+// The writes need 82 % of a link, so the backlog of a pause drains in the end.
+TEST_F(Invariance, AnOverflowingLinkBetweenTwoNodesGetsPacketsToo)
+{
+    Write("busy.yaml",
+          "{default_link: {rtt: 2ms, rate: 10Mbps}, default_interfaces: false, leader: e1, "
+          "workload: {rate: 50/s, arrivals: even, value_size: 20KiB}}");
+    const auto run = Json("run busy.yaml --fault pause:e2@5s+2s --fault pause:e3@5s+2s");
+    EXPECT_EQ(run["transport"], "tcp");
+    EXPECT_EQ(run["clients"].value("lasting_share", 0.0), 0);
+}
+
 TEST_F(Invariance, ACapacityUsesTheStatedTransport)
 {
     EXPECT_EQ(Json("capacity bbr.yaml --p99 1ms")["transport"], "tcp-bbr");

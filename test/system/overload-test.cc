@@ -93,6 +93,7 @@ TEST(Overload, IsThatWithoutFaultsAndQuota)
                            {disturbance,
                             "transport=message",
                             "leader=e1",
+                            "default_link.queue=10240p",
                             "links.e1-e2.rate=10Mbps",
                             "links.e1-e3.rate=10Mbps",
                             "workload.value_size=20KiB",

@@ -387,7 +387,7 @@ TEST_F(Reviews, HoldAnObjectiveAgainstTheSlowestLeader)
     Write("far.yaml",
           "{topology: {type: stacked, api_servers: [e1]}, default_link: {rtt: 40ms}, "
           "links: {e1-e2: {rtt: 1ms}}, transport: message, objectives: [write_mean_ms <= 60ms]}");
-    EXPECT_EQ(Run("run far.yaml").code, 4);
+    EXPECT_EQ(Run("run far.yaml").code, 5);
     EXPECT_EQ(Run("run far.yaml --set leader=e1").code, 0);
 }
 

@@ -93,7 +93,7 @@ TEST_F(Verdicts, DoNotAttributeTheBacklogOfAPauseToAnEarlierFault)
 {
     // The writes need 82 % of a link, so each second of the pause takes 0.82 / 0.18 = 4.5 s to drain.
     Write("busy.yaml",
-          "{default_link: {rtt: 2ms, rate: 10Mbps}, leader: e2, transport: message, "
+          "{default_link: {rtt: 2ms, rate: 10Mbps, queue: 10240p}, leader: e2, transport: message, "
           "default_interfaces: false, "
           "workload: {rate: 50/s, arrivals: even, duration: 25s, value_size: 20KiB}}");
     for (const std::string earlier : {"move-leader:e1@2s",
@@ -265,8 +265,9 @@ TEST_F(Verdicts, DoNotDependOnTheLengthOfTheRun)
         return Compared("stacked.yaml far.yaml --rate 60/s --fault site-loss:a@10s --duration " +
                         duration)["verdicts"][0]["metrics"]["degraded_write_mean_ms"]["ratio"];
     };
-    EXPECT_NEAR(factor("30s"), 77 / 4.2, 0.5);
-    EXPECT_NEAR(factor("120s"), 77 / 4.2, 0.5);
+    // A write takes 1.5 RTTs on average, and 2.4 ms for an fsync and the CPUs.
+    EXPECT_NEAR(factor("30s"), 77 / 3.9, 0.5);
+    EXPECT_NEAR(factor("120s"), 77 / 3.9, 0.5);
 }
 
 TEST_F(Verdicts, ShowWhatKubernetesWentThrough)

@@ -213,11 +213,14 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
                (!line.isDefaultInterface &&
                 (line.all.utilization > NEARLY_FULL || line.Name() == facts.congestedLine));
     });
-    if (full != nullptr && scenario.transport == "message")
+    if ((full != nullptr || !result.overflowedLink.empty()) && scenario.transport == "message")
     {
+        const auto what = full == nullptr
+                              ? "the link " + result.overflowedLink + " dropped packets"
+                              : LineText(full->Name()) +
+                                    (full->all.dropped > 0 ? " dropped packets" : " was congested");
         warnings.push_back({"needs-packets",
-                            LineText(full->Name()) +
-                                (full->all.dropped > 0 ? " dropped packets" : " was congested") +
+                            what +
                                 ", so the result depends on how TCP connections compete, which the "
                                 "transport message only approximates; use --set transport=auto"});
     }

@@ -92,6 +92,12 @@ MessageLink::LostByChance(std::size_t direction) const
     return m_directions.at(direction).lostByChance;
 }
 
+bool
+MessageLink::HasOverflowed() const
+{
+    return m_hasOverflowed;
+}
+
 void
 MessageLink::AssignStreams(std::int64_t stream)
 {
@@ -186,6 +192,7 @@ MessageLink::Pass(std::size_t index, const Packets& packets, Duration now, bool 
     if (sent.count < packets.count)
     {
         sent.bytes = packets.bytes / packets.count * sent.count;
+        m_hasOverflowed = true;
     }
     if (packets.traffic != TrafficClass::BACKGROUND)
     {

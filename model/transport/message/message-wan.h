@@ -39,6 +39,8 @@ class MessageLink : public Link
     std::uint64_t Lost() const override;
     /// Packets that were lost by chance (SetLoss).
     std::uint64_t LostByChance(std::size_t direction) const;
+    /// Whether a queue has been too short for what was sent.
+    bool HasOverflowed() const;
     void AssignStreams(std::int64_t stream) override;
 
     /// Packets that are sent together.
@@ -125,6 +127,7 @@ class MessageLink : public Link
     std::uint64_t m_lost = 0;
     std::array<LineMeter, 2>* m_meters = nullptr;
     bool m_isDefaultInterface = false;
+    bool m_hasOverflowed = false;
     std::uint64_t m_queueLength; //!< Packets.
 };
 
