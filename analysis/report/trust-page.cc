@@ -85,7 +85,7 @@ add a measurement, add a row to a file in `scenarios/reference/`.
 )";
 
 const char* const LEADER_LOSS =
-    R"(The cluster has three members on a LAN (`scenarios/lan.json`) with the default heartbeat interval and election timeout.
+    R"(The cluster has three members on a LAN (`scenarios/reference-lan.json`) with the default heartbeat interval and election timeout.
 There are 1000 seeded trials for each version, or as many as `--trials` specifies. The leader is killed (kill -9) at a
 random moment of its heartbeat interval, and the members tick in random phases. A client that is connected to one
 survivor sends a put every 10 ms without waiting for earlier ones. "First write" is the end of the first put that was

@@ -197,7 +197,8 @@ def check_commands(review):
             else:
                 phase, kind, statistic, _ = name.split("_")
                 value = summary["latency_by_phase_ms"][phase][kind + "s"][statistic]
-            if value != score["value"]:
+            # The command's duration is rounded to seconds, which can add a request that arrives at random.
+            if value != score["value"] and not (value and isclose(value, score["value"] or 0, rel_tol=0.001)):
                 yield f"{name}: {score['value']}, but {value} in {review.commands[score['run']]}"
 
 

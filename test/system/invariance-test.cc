@@ -165,9 +165,10 @@ TEST_F(Invariance, ACongestedLinkHasAShortQueueAndGetsPackets)
 TEST_F(Invariance, AnOverflowingLinkBetweenTwoNodesGetsPacketsToo)
 {
     Write("busy.yaml",
-          "{default_link: {rtt: 2ms, rate: 10Mbps}, default_interfaces: false, leader: e1, "
-          "workload: {rate: 50/s, arrivals: even, value_size: 20KiB}}");
-    const auto run = Json("run busy.yaml --fault pause:e2@5s+2s --fault pause:e3@5s+2s");
+          "{default_link: {rtt: 2ms, rate: 10Mbps}, default_interfaces: false, leader: e2, "
+          "workload: {rate: 50/s, arrivals: even, duration: 25s, value_size: 20KiB}}");
+    const auto run = Json(
+        "run busy.yaml --fault move-leader:e1@2s --fault pause:e2@15s+5s --fault pause:e3@15s+5s");
     EXPECT_EQ(run["transport"], "tcp");
     EXPECT_EQ(run["clients"].value("lasting_share", 0.0), 0);
 }

@@ -207,7 +207,7 @@ TEST_F(Loads, AreCalibratedByImport)
     const auto factor = std::to_string(cpu["time_factor"].get<double>() * 2 / 1.47);
     EXPECT_NEAR(
         Throughput("cluster.json --concurrency 512 --duration 2s --set member.machine=one --set "
-                   "client.balancer=pinned --set client.tls=false --set transport=message --set "
+                   "client.balancer=pinned --set transport=message --set "
                    "member.cpu.time_factor=" +
                    factor),
         16'442,

@@ -69,7 +69,7 @@ TEST_F(Verdicts, DependOnTheSuccessorOfAConfiguredLeader)
 {
     // Each of e2 and e3 wins half of the elections.
     const auto text =
-        Output("compare thin-to-e3.yaml thin-to-e3-proxy.yaml --fault crash:e1@10s -n 6");
+        Output("compare thin-to-e3.yaml thin-to-e3-proxy.yaml --fault crash:e1@10s -n 12");
     EXPECT_TRUE(Says(text.substr(0, text.find("\n\n")), "bad seconds"));
 }
 

@@ -100,8 +100,7 @@ Check(const CheckOptions& options)
         std::cout << file << ": ok: " << SpokenCount(scenario.topology.members.size(), "member")
                   << ", " << SpokenCount(scenario.ClientNodes().size(), "API server") << ", "
                   << SpokenCount(scenario.AllLinks().size(), "link") << ", "
-                  << (scenario.leader.empty() ? "the members elect a leader"
-                                              : "leader " + scenario.leader)
+                  << (scenario.leader.empty() ? "no stated leader" : "leader " + scenario.leader)
                   << "\n";
     }
 }

@@ -400,6 +400,7 @@ class Importer
         if (factor)
         {
             m_scenario["member"]["cpu"]["time_factor"] = std::round(100 * *factor) / 100;
+            m_scenario["client"]["tls"] = false;
             m_result.taken.push_back(fmt::format(
                 "{:.2f} times the CPU time of a typical server, from the CPU seconds of {}",
                 *factor,
@@ -420,8 +421,8 @@ class Importer
         m_result.assumed.push_back(fmt::format(
             "each member has {} to itself (see member.machine), and {}",
             output::CountText(cores >= 1 ? cores : static_cast<double>(CpuConfig().cores), "core"),
-            factor ? "that CPU time already includes any TLS, so leave client.tls off"
-                   : "clients use TLS only with Kubernetes (see client.tls)"));
+            factor ? "that CPU time already includes any TLS, so client.tls is off"
+                   : "clients use TLS (see client.tls)"));
     }
 
     void AddDisks()

@@ -268,14 +268,15 @@ AssumedLeadership(const Scenario& scenario)
 std::string
 AssumptionsLine(const Scenario& scenario, const std::string& transport)
 {
+    const auto& used = transport.empty() ? scenario.transport : transport;
     return fmt::format(
-        "{}{}, {}, {}, {}, {} transport{}{}{}{}{}{}{}.",
+        "{}{}, {}, {}, {}{}{}{}{}{}{}{}{}.",
         AssumedLoad(scenario),
         AssumedDisks(scenario),
         AssumedCpus(scenario),
         AssumedVersions(scenario),
         scenario.client.tls == true ? "TLS" : "no TLS",
-        transport.empty() ? scenario.transport : transport,
+        used == Scenario::AUTO_TRANSPORT ? "" : ", " + used + " transport",
         AssumedLeadership(scenario),
         AssumedKubernetes(scenario),
         AssumedKeys(scenario),

@@ -461,7 +461,7 @@ RunDocument(const Summary& run, const std::vector<RequestRecord>& requests, bool
                             : metric_group::THROUGHPUT | metric_group::OVERALL_LATENCY;
     const auto& leaders = run.facts.leaders;
     const auto which =
-        leaders.empty() ? "" : "The run in which " + leaders[0].leader + " leads first:\n";
+        leaders.empty() ? "" : "In detail, with " + leaders[0].leader + " as the leader:\n";
     return {.headline = RunHeadline(run, requests),
             .remarks = {DefaultsLine(run.facts),
                         IdealPartsSentence(run.facts.freeOfCharge),

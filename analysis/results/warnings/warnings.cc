@@ -445,7 +445,7 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
                                           " per API server; raise the limit with workload.count"});
         }
     }
-    if (!facts.lines.empty() && !result.requests.empty())
+    if (!result.requests.empty())
     {
         AddLineWarnings(scenario, result, facts.warnings);
     }

@@ -210,7 +210,7 @@ TEST(AssumptionsLine, NamesDiskCpuTransportAndVersion)
 {
     EXPECT_EQ(AssumedWith({}),
               "30 requests/s (Poisson), ssd disk (fsync p99 2.48 ms), 4 uncalibrated CPU cores, "
-              "etcd 3.6, TLS, auto transport.");
+              "etcd 3.6, TLS.");
     EXPECT_EQ(AssumedWith({"member.disk.sync_times=p50 1ms, p99 20ms",
                            "member.cpu.cores=1",
                            "client.tls=false",
@@ -221,7 +221,7 @@ TEST(AssumptionsLine, NamesDiskCpuTransportAndVersion)
         AssumedWith(
             {R"(member_overrides.e2={"disk": "hdd", "cpu": {"cores": 2}, "version": "3.5"})"}),
         "30 requests/s (Poisson), disks that differ by member (fsync p99 2.48 to 16.6 ms), 2 to 4 "
-        "CPU cores, etcd 3.5 and 3.6, TLS, auto transport.");
+        "CPU cores, etcd 3.5 and 3.6, TLS.");
 }
 
 TEST(AssumptionsLine, DescribesTheArrivalsOfAnOpenLoop)
