@@ -144,31 +144,29 @@ TEST_F(Documentation, TheReadmesTableIsTheOnePrinted)
 
 TEST_F(Documentation, TheLoadBalancingTableIsAsPrinted)
 {
-    ASSERT_EQ(Shell("etcdlab compare baseline three-zones three-regions --clients >out"), 0);
-    const auto page = SOURCE / "docs/guides/load-balancing.md";
-    const auto printed = Contents(m_directory / "out");
-    // The table's figures, by scenario and way.
-    const auto text = Contents(page);
+    ASSERT_EQ(Shell("etcdlab compare baseline three-zones three-regions --clients --json --set "
+                    "transport=message >out"),
+              0);
+    const auto printed = nlohmann::json::parse(Contents(m_directory / "out"));
+    const auto text = Contents(SOURCE / "docs/guides/load-balancing.md");
     for (const auto& [way, row] : std::map<std::string, std::string>{
-             {"round-robin ", "| round robin                           "},
-             {"leader-aware ", "| leader proxy, or leader-aware clients "},
-             {"nearest ", "| the nearest member                    "}})
+             {"round-robin", "| round robin                           "},
+             {"leader-aware", "| leader proxy, or leader-aware clients "},
+             {"nearest", "| the nearest member                    "}})
     {
-        std::istringstream rows(printed);
         std::istringstream cells(text.substr(text.find(row) + row.size()));
-        int compared = 0;
-        for (std::string line; std::getline(rows, line);)
+        for (const char* scenario : {"baseline", "three-zones", "three-regions"})
         {
-            if (line.starts_with(way) && line.find("late") == std::string::npos)
+            std::map<std::string, double> meanMs;
+            for (const auto& each : printed.at(scenario))
             {
-                std::string bar;
-                std::string shown;
-                cells >> bar >> shown;
-                EXPECT_NE(line.find(" " + shown + " "), std::string::npos) << line << shown;
-                ++compared;
+                meanMs[each.at("clients")] = each.at("latency_ms").at("put");
             }
+            std::string bar;
+            double shown = 0;
+            cells >> bar >> shown;
+            EXPECT_NEAR(meanMs.at(way), shown, 0.06) << way << " in " << scenario;
         }
-        EXPECT_EQ(compared, 3) << way << printed;
     }
 }
 
