@@ -93,7 +93,8 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     }
     if (scenario.workload.duration > Duration{0})
     {
-        return "workload.duration can only be simulated: expected workload.count";
+        return "workload.duration can only be simulated in a closed loop: expected workload.count, "
+               "or a rate";
     }
     if (scenario.until)
     {

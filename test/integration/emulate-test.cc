@@ -341,8 +341,8 @@ TEST_F(Emulation, SaysWhatItCannotDo)
     EXPECT_EQ(helm.code, 2);
     EXPECT_NE(helm.err.find("a Kubernetes cluster can only be simulated"), std::string::npos)
         << helm.err;
-    const auto power =
-        Run(R"(emulate seed --set 'faults=[{"type": "power-off", "target": "e1", "at": "1s"}]')");
+    const auto power = Run(
+        R"(emulate seed --rate 10/s --set 'faults=[{"type": "power-off", "target": "e1", "at": "1s"}]')");
     EXPECT_EQ(power.code, 2);
     EXPECT_NE(power.err.find("power-off can only be simulated, unless"), std::string::npos)
         << power.err;

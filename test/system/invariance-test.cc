@@ -109,6 +109,16 @@ TEST_F(Invariance, AnObjectiveAboutAFailoverHasTheSameVerdictWithEverySeed)
     EXPECT_GE(review["scores"][2]["values"][0]["percentile_of"], 30);
 }
 
+TEST_F(Invariance, AnObjectiveThatFailsWithOneLeaderFailsWithoutAStatedOne)
+{
+    Write("r.yaml",
+          "{topology: {type: stacked, members: [dub, fra, sto]}, "
+          "links: {dub-fra: {rtt: 24ms}, dub-sto: {rtt: 38ms}, fra-sto: {rtt: 21ms}}}");
+    const std::string run = "run r.yaml --fault crash:leader@10s --objective 'outage_ms<=1.75s'";
+    ASSERT_EQ(Run(run + " --set leader=fra").code, 5);
+    EXPECT_EQ(Run(run).code, 5);
+}
+
 TEST_F(Invariance, AllCommandsGiveTheSameLatency)
 {
     ASSERT_EQ(Run("init zones.csv -o zones.yaml").code, 0);

@@ -11,6 +11,7 @@
 #include "model/base/json-text.h"
 
 #include <algorithm>
+#include <array>
 #include <numeric>
 #include <unistd.h>
 
@@ -101,14 +102,15 @@ MetricsOfRun(const RunResult& run, const FurtherMetrics& further)
 }
 
 /// An outage is slower than any latency, and one that lasts is slowest.
-std::tuple<double, bool, double>
+std::array<double, 4>
 Slowness(const LeaderReadings& run)
 {
     const auto of = [&run](const char* metric) {
         return run.metrics.contains(metric) ? run.metrics.at(metric) : Reading();
     };
     return {of("no_commit_ms").severity + of("cut_off_ms").severity,
-            of("no_commit_ms").value > 0,
+            of("disrupted_s").value,
+            of("no_commit_ms").value,
             of("mean_ms").value};
 }
 

@@ -24,7 +24,7 @@ struct FurtherMetrics
     std::vector<std::string> quantiles = {}; //!< See MakeSummary.
 };
 
-/// One repetition. The slowest run comes first: one with an outage, or else that with the highest mean latency.
+/// One repetition. The slowest run comes first: that with the longest outage, or else that with the highest mean latency.
 /// It has `facts.leaders` if there are
 /// others. All use the same transport. @throws what `simulate` throws
 std::vector<RunResult> RunEveryLeader(Scenario scenario,

@@ -136,24 +136,32 @@ RepeatWorstLeader(const Scenario& scenario,
     for (;;)
     {
         const auto worst = WorstGroupOf(groups, metric, objective).value();
-        if (worst.missingRuns == 0 || !repeater.simulate)
+        // A few elections do not show which leader is worst.
+        const auto few = std::ranges::find_if(groups, [](const auto& runs) {
+            return !runs.empty() && runs[0].isRandom && runs.size() < MIN_RUNS_OF_OBJECTIVE;
+        });
+        const auto group =
+            few == groups.end() ? worst.group : static_cast<std::size_t>(few - groups.begin());
+        const auto done = groups[group].size();
+        const auto missing = few == groups.end() ? worst.missingRuns : MIN_RUNS_OF_OBJECTIVE - done;
+        if (missing == 0 || !repeater.simulate)
         {
             return worst.percentile;
         }
         RunBatch(
-            worst.missingRuns,
+            missing,
             {.jobs = repeater.jobs, .title = "repeating"},
             [&](std::size_t i) {
                 auto again = scenario;
-                again.leader = leaders[worst.group];
-                again.seed += worst.percentile.runs + i;
+                again.leader = leaders[group];
+                again.seed += done + i;
                 auto readings =
                     ReadingsOfRun(MakeSummary(repeater.simulate(again)), {metric}).byPath;
                 return nlohmann::ordered_json(nlohmann::json(readings[metric.path]));
             },
             [&](std::size_t, const TaskOutcome& run) {
                 run.ThrowFailure(scenario.name);
-                groups[worst.group].push_back(nlohmann::json(run.value).get<Reading>());
+                groups[group].push_back(nlohmann::json(run.value).get<Reading>());
                 return true;
             });
     }
