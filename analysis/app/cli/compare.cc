@@ -127,7 +127,12 @@ CompareRuns(const study::CompareOptions& inputs, const ComparisonOutput& options
     PrintThenWrite(print, [&] { runs.Finish(); });
     if (!options.json && !runs.Scenarios().empty())
     {
-        PrintNext({}, AssumedFields(runs.Scenarios()));
+        auto fields = AssumedFields(runs.Scenarios());
+        if (inputs.isResultDirectory)
+        {
+            fields.push_back({"Results", inputs.directory});
+        }
+        PrintNext({}, fields);
     }
     std::ranges::for_each(runs.InputWarnings(), PrintWarning);
     if (!check.isMet)
