@@ -5,6 +5,8 @@
 #include "analysis/report/metric-words.h"
 #include "analysis/report/variant-table.h"
 
+#include <boost/range/adaptor/reversed.hpp>
+
 #include <algorithm>
 
 namespace etcdlab::report
@@ -85,11 +87,11 @@ LeadersTable(const Summary& run)
     }
     std::vector<study::Contender> all = {{"mean", "", {{0, study::ReadingsOf(run)}}}};
     const auto byLeader = study::RunsByLeader(all.front().runs);
-    for (auto each = run.facts.leaders.rbegin(); each != run.facts.leaders.rend(); ++each)
+    for (const auto& each : boost::adaptors::reverse(run.facts.leaders))
     {
-        auto names = each->equivalent;
-        names.insert(names.begin(), each->leader);
-        all.push_back({output::Join(names, ", "), "", byLeader.at(each->leader)});
+        auto names = each.equivalent;
+        names.insert(names.begin(), each.leader);
+        all.push_back({output::Join(names, ", "), "", byLeader.at(each.leader)});
     }
     Rows rows = {{"Leader"}};
     std::ranges::transform(all, std::back_inserter(rows[0]), &study::Contender::name);

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Checks that the answer for a random cluster with default settings depends on nothing but the cluster.
 
-Names, the command and the transport must not change it. The verdicts are counted over all seeds: a cluster may be called
-different from itself in 5 % of the comparisons, and a difference of 10 % must be found in 90 %.
+Names, the command and the transport must not change it. The verdicts are counted over all seeds: a cluster may be
+called different from itself in 5 % of the comparisons, and a difference of 10 % must be found in 90 %.
 """
 import itertools
 import json
@@ -95,7 +95,9 @@ def check_cluster(program, scenario, rng, has_commands):
         problems.append(f"the latency is {mean}, but {packets} with tcp")
     formula = program.by_formula(scenario)
     factor = 1 + 0.1 * mean / (program.by_formula(scenario | {"delay_factor": 2}) - formula)
-    fault = {"faults": [{"type": rng.choice(["crash", "pause"]), "target": "leader", "at": "10s"}]} if rng.random() < 0.3 else {}
+    fault = {}
+    if rng.random() < 0.3:
+        fault = {"faults": [{"type": rng.choice(["crash", "pause"]), "target": "leader", "at": "10s"}]}
     counts = Counter()
     for seeds in (3, 5):
         same = program.comparison(scenario | fault, other | fault, seeds)

@@ -145,7 +145,9 @@ TEST(SharedLine, WarnsWhereTheResultIsDoubtful)
         R"(background.flood={"type": "udp", "from": "fra", "to": "ams", "rate": "5Mbps"})";
     EXPECT_TRUE(Warns(RunOnThinLine({flood, "transport=message"}), "needs-packets"));
     // The shortest default queue has 20 packets, which take 480 ms at this rate.
-    EXPECT_TRUE(Warns(RunOnThinLine({flood, "links.ams-fra.queue=null", "links.ams-fra.rate=500kbps"}), "default-queue"));
+    EXPECT_TRUE(
+        Warns(RunOnThinLine({flood, "links.ams-fra.queue=null", "links.ams-fra.rate=500kbps"}),
+              "default-queue"));
     EXPECT_TRUE(Warns(RunOnThinLine({flood, "links.ams-fra.queue=150p"}), "deep-queue-loss"));
     EXPECT_TRUE(Warns(RunOnThinLine({flood, "background.flood.at=1h"}), "background-unused"));
     EXPECT_THROW(RunOnThinLine({BACKUP, "transport=message"}), InputError);

@@ -17,7 +17,7 @@ namespace
 constexpr const char* ASSIGNED_BY = "assigned_by";
 
 bool
-Gives(const nlohmann::json& block, const char* key)
+States(const nlohmann::json& block, const char* key)
 {
     return block.contains(key) && !block.at(key).is_null();
 }
@@ -32,7 +32,8 @@ GiveDefaultsBefore080(nlohmann::json& scenario, bool hasTls)
                                    {"/workload/arrivals", "even"},
                                    {"/workload/staggered", false},
                                    {"/workload/connections", 1}};
-    if (scenario.value("leader", nlohmann::json()) == "")
+    if (const auto leader = scenario.value("leader", nlohmann::json());
+        leader.is_string() && leader.get<std::string>().empty())
     {
         scenario.erase("leader");
     }
@@ -49,9 +50,9 @@ KeepPrivateLinks(nlohmann::json& links)
 {
     for (auto& link : links)
     {
-        const auto gives = [&link](const char* key) { return Gives(link, key); };
-        if (std::ranges::all_of(std::array{"delay", "rate", "queue", "loss", "jitter"}, gives) &&
-            !gives("shared"))
+        const auto states = [&link](const char* key) { return States(link, key); };
+        if (std::ranges::all_of(std::array{"delay", "rate", "queue", "loss", "jitter"}, states) &&
+            !states("shared"))
         {
             link["shared"] = false;
         }
@@ -64,13 +65,13 @@ GiveLoadOfRelease(nlohmann::json& scenario, Release release)
 {
     const auto workload = scenario.value("workload", nlohmann::json());
     if (std::ranges::any_of(std::array{"rate", "concurrency", "think_time", "count"},
-                            [&workload](const char* key) { return Gives(workload, key); }))
+                            [&workload](const char* key) { return States(workload, key); }))
     {
         return;
     }
     const bool hasFaults =
-        Gives(scenario, "random_faults") || !scenario.value("faults", nlohmann::json()).empty();
-    if (release == Release{0, 7, 0} && hasFaults && !Gives(scenario, "kubernetes"))
+        States(scenario, "random_faults") || !scenario.value("faults", nlohmann::json()).empty();
+    if (release == Release{0, 7, 0} && hasFaults && !States(scenario, "kubernetes"))
     {
         GiveOlderValue(scenario, "", "/workload/rate", "10/s");
         GiveOlderValue(scenario, "", "/workload/staggered", true);
@@ -122,11 +123,11 @@ MigrateAssignedScenario(nlohmann::json& scenario)
     {
         scenario.emplace("automatic", nullptr);
     }
-    GiveDefaultsBefore080(scenario, Gives(scenario, "kubernetes") && *release >= Release{0, 4, 0});
+    GiveDefaultsBefore080(scenario, States(scenario, "kubernetes") && *release >= Release{0, 4, 0});
     constexpr const char* QUEUE = "10240p";
     GiveOlderValue(scenario, "/default_link", "/queue", QUEUE);
     GiveOlderValue(scenario, "/interfaces/*", "/queue", QUEUE);
-    const bool linksInherit = Gives(scenario, "default_link") && *release >= Release{0, 2, 0};
+    const bool linksInherit = States(scenario, "default_link") && *release >= Release{0, 2, 0};
     if (!linksInherit)
     {
         GiveOlderValue(scenario, "/links/*", "/queue", QUEUE);
