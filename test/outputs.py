@@ -62,7 +62,7 @@ INPUTS = {
     "e1.txt": (SOURCE / "test/system/real-pages/e1-after.txt").read_text(),
     "base.yaml": "extends: lan\ntransport: message\nworkload: {count: 3}\n",
     "small.yaml": "extends: base.yaml\nname: small\n",
-    "slow.yaml": "extends: lan\ndefault_link: {rate: 1Mbps}\n",
+    "slow.yaml": "extends: reference-lan\ntransport: message\ndefault_link: {rate: 1Mbps, queue: 10240p}\n",
     "real.yaml": "extends: baseline\nworkload: {count: 2, warmup: 0}\n",
     "plan.yaml": "scenario: small.yaml\naxes: [grid: {default_link.rtt: [1ms, 2ms]}]\nmetrics: [write_mean_ms]\n",
     "sobol.yaml": "scenario: small.yaml\naxes: [{saltelli: {default_link.rtt: {from: 1ms, to: 9ms}}, samples: 7}]\n"

@@ -96,7 +96,7 @@ class Compare(Comparing):
         # Without a quorum from 1 s on, the second half of the requests fails.
         faults = [{"at": "1s", "type": "crash", "target": member} for member in ("e2", "e3")]
         self.open_scenario({"extends": "lan", "transport": "message", "leader": "e1", "faults": faults,
-                            "workload": {"rate": "10/s", "count": 20}})
+                            "workload": {"rate": "10/s", "arrivals": "even", "count": 20}})
         self.assertEqual(self.compared(self.press, "#pin"), "A and B are the same scenario.")
         self.pick("#side-A h2 button", "Example…")
         self.compared(self.press, "#gallery [data-key=five-members]")
@@ -154,7 +154,7 @@ class Compare(Comparing):
         listed = self.browser.execute_script(
             "return [...document.querySelectorAll('#gallery button')].map((each) => each.dataset.key)")
         built_in = {file.stem for file in (ROOT / "scenarios").glob("*.json")}
-        compared = r"(helm-)?(baseline|optimised)(-thesis)?|reference-(rig.*|cpu)|etcdlab\.schema"
+        compared = r"(helm-)?(baseline|optimised)(-thesis)?|reference-(rig.*|cpu|lan)|etcdlab\.schema"
         self.assertEqual(set(listed[4:]), {name for name in built_in if not re.fullmatch(compared, name)})
         self.change(self.press, "#gallery [data-key=linearizable-reads]")
         self.assertEqual(self.scenario(), {"extends": "linearizable-reads"})
@@ -193,6 +193,12 @@ class Compare(Comparing):
         self.wait_until_simulated()
 
     # With the leader in par, a write waits 18 ms for dub. It takes 18 ms from par, 36 from dub and 45 from waw.
+    def assert_means_are(self, network_ms):
+        shown = re.findall(r"mean ([\d.]+) ms", self.text("#breakdown"))
+        self.assertGreaterEqual(len(shown), len(network_ms))
+        for mean, network in zip(shown, network_ms, strict=False):
+            self.assertAlmostEqual(float(mean), network + 2.65, delta=0.4)  # An fsync takes 1.65 ms, and the CPUs 1 ms.
+
     def test_three_members_against_five_and_a_lost_site_take_four_clicks(self):
         self.paste_three_sites()
         tabs = self.find("#tabs").location
@@ -200,7 +206,7 @@ class Compare(Comparing):
         self.assertEqual(self.find("#tabs").location, tabs)
         self.assertEqual(self.texts(".side h2 button"), ["3 members", "5 members"])
         self.assertEqual(self.texts("#differences tbody th"), ["Members", "API servers"])
-        self.assertRegex(self.text("#breakdown"), r"(?s)mean 33 ms.*mean 30\.7 ms")
+        self.assert_means_are([33, 30.7])
         self.assertNotIn("thesis", self.find("#compare").text.lower())
         self.assert_it_is_accessible()
         self.compared(self.pick, "#side-A [data-key='site par']", "Cut its power in A and B")
@@ -215,7 +221,7 @@ class Compare(Comparing):
         self.compared(self.find("#side-A [data-key='add par']").send_keys, Keys.ENTER)
         self.compared(self.press, "#side-A [data-key='add waw']")
         self.assertEqual(self.texts("#side-A .member"), ["dub1", "par1", "par2", "waw1", "waw2"])
-        self.assertIn("mean 32.5 ms", self.text("#breakdown"))  # (36 + 18 + 18.5 + 45 + 45) / 5
+        self.assert_means_are([32.5])  # (36 + 18 + 18.5 + 45 + 45) / 5
         self.browser.execute_script("""
             const { situation } = etcdlab.state;
             const vary = { setting: "links.dub1-par1.rtt", from: 18, to: 20 };

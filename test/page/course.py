@@ -252,8 +252,12 @@ class CourseOnProgram(OnProgram, Student):
                     self.choose("e3", "Make leader")
                     self.go(1990)
                     shown += self.text("#headline")
-                for figure in re.findall(r"\d+ ms", self.text(".part[aria-current]")):
-                    self.assertIn(figure, shown.replace("\u00a0", " "), (lecture, part))
+                # The notes on a table of RTTs give network delays, to which an fsync and the CPUs add up to 3.5 ms.
+                added = 3.5 if "witness" in self.text(".part[aria-current] h3") else 0
+                times = [float(time) for time in re.findall(r"([\d.]+)\sms", shown)]
+                for figure in re.findall(r"(\d+) ms", self.text(".part[aria-current]")):
+                    self.assertTrue(figure + " ms" in shown.replace("\u00a0", " ") or
+                                    any(0 <= time - int(figure) <= added for time in times), (lecture, part, figure))
         self.assert_it_is_accessible()
 
     def test_the_lecture_on_two_leaders_has_two_leaders(self):

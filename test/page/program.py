@@ -14,7 +14,9 @@ class EndOnProgram(OnProgram, Page):
         self.server.wait()
 
     def test_the_page_goes_on_by_itself(self):
-        self.open()
+        rtts = {"api-e1": 250, "api-e2": 50, "api-e3": 110, "e1-e2": 300, "e2-e3": 160, "e1-e3": 160}
+        self.open_scenario({"links": {link: {"rtt": f"{ms}ms"} for link, ms in rtts.items()}, "leader": "e2",
+                            "member": {"disk": "ideal", "cpu": "ideal"}, "workload": {"concurrency": 1}})
         self.wait(lambda: {"engine.js", "engine.wasm"} <= {name.split("/")[-1] for name in self.loaded()})
         self.end_program()
         self.change(self.type, "[data-key='api e1']", "20", Keys.ENTER)

@@ -114,7 +114,8 @@ class SitesOnProgram(OnProgram, Sites):
         self.open("table=witness")
         self.wait(lambda: "mean outage" in self.text("#power"))
         self.assertRegex(self.text(".cut[data-key=dc1] small"), r"^failover, mean outage \d\.\d s$")
-        self.assertEqual(self.text(".cut[data-key=witness] small"), "no failover, then 3 ms")  # 2 ms, and 4 from dc2
+        # 2 ms from dc1 and 4 ms from dc2. An fsync and the CPUs add 2.3 ms.
+        self.assertEqual(self.text(".cut[data-key=witness] small"), "no failover, then 5.3 ms")
         self.change(self.press, ".cut[data-key=witness]")
         self.assertEqual(self.text("#headline"), "Writes continue.")
         self.assertEqual(self.texts(".cut small"), ["cut instead", "cut instead", "restore power"])
@@ -155,8 +156,8 @@ class SitesOnProgram(OnProgram, Sites):
         self.assertEqual(self.text("#headline"), headline)
         self.assertIn("Red Hat", self.text("#limit"))
         self.change(self.press, "#to-write")
-        # 61.3 ms for a majority, after 0, 61.3 and 67.9 ms to us-east and back.
-        self.assertEqual(self.bars(), {"e1": "61.3 ms", "e2": "123 ms", "e3": "129 ms"})
+        # 61.3 ms for a majority, after 0, 61.3 and 67.9 ms to us-east and back. An fsync and the CPUs add 2.4 ms.
+        self.assertEqual(self.bars(), {"e1": "63.7 ms", "e2": "125 ms", "e3": "132 ms"})
         self.step_to("replicates the entry")
         self.change(self.press, "#tabs [data-key=sites]")
         self.assertEqual(self.text("#headline"), headline)

@@ -10,7 +10,7 @@ set(needed
     "helper/attribute-defaults"
     "analysis/results/numbers/text" "analysis/stored/reference" "analysis/closed-form/(closed-form|scenario-form|message-sizes|thesis-table)"
     # The reader of scenarios. It also checks their faults and profiles.
-    "helper/scenario/(read-.+|.*document|layers|json-reader|leaf-reader|.*check.*|composed-names|modelled-versions)"
+    "helper/scenario/(read-.+|.*document|layers|json-reader|leaf-reader|.*check.*|composed-names|modelled-versions|dependent-defaults)"
     "helper/scenario/(scenario|scenario-network|document-format|string-settings|migrate/.+|shipped|round-trips|trace-cells|distribution)"
     "model/fault/(fault-type|fault-traits|fault-checks|random-faults)" "model/kubernetes/(api/resource-type|profile/profile)")
 string(JOIN "|" but csv-rows progress-line replay-log recorded-series exponential lognormal pareto

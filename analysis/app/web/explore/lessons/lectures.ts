@@ -118,9 +118,9 @@ export const LECTURES: Lecture[] = [
         13,
         "A distant witness",
         { table: "witness", lost: "dc1", view: "messages", at: BEFORE_POWER_CUT },
-        "**Show** that a write takes 3 ms while the leader is in dc1, because the members in the two data centres form a quorum.",
-        "**Explain** that etcd has no special witness role. The witness is a full member and can be elected like the other two. As the leader, it raises write latency to 81 ms, and you should expect that after about one election in three.",
-        "**Step** to the power cut. Writes resume after an election, and each one now waits for the witness. In this run the witness wins the election, and a write takes 84 ms.",
+        "**Show** that a write spends only 3 ms on the network while the leader is in dc1, because the members in the two data centres form a quorum. The rest is an fsync and CPU time.",
+        "**Explain** that etcd has no special witness role. The witness is a full member and can be elected like the other two. As the leader, it raises the network delay to 81 ms, and you should expect that after about one election in three.",
+        "**Step** to the power cut. Writes resume after an election, and each one now waits for the witness. In this run the witness wins the election, and a write spends 84 ms on the network.",
         "**Conclude** that the cluster must be fast enough with any leader, and after the loss of any site.",
       ),
       part(
