@@ -254,7 +254,7 @@ class CourseOnProgram(OnProgram, Student):
                     shown += self.text("#headline")
                 # The notes on a table of RTTs give network delays, to which an fsync and the CPUs add up to 3.5 ms.
                 added = 3.5 if "witness" in self.text(".part[aria-current] h3") else 0
-                times = [float(time) for time in re.findall(r"([\d.]+)\sms", shown)]
+                times = [float(time) for time in re.findall(r"(\d+(?:\.\d+)?)\sms", shown)]
                 for figure in re.findall(r"(\d+) ms", self.text(".part[aria-current]")):
                     self.assertTrue(figure + " ms" in shown.replace("\u00a0", " ") or
                                     any(0 <= time - int(figure) <= added for time in times), (lecture, part, figure))

@@ -112,7 +112,7 @@ class SitesOnProgram(OnProgram, Sites):
 
     def test_the_power_buttons_describe_the_run_that_they_start(self):
         self.open("table=witness")
-        self.wait(lambda: "mean outage" in self.text("#power"))
+        self.wait(lambda: "mean outage" in self.text("#power") and not self.state("confirming"))
         self.assertRegex(self.text(".cut[data-key=dc1] small"), r"^failover, mean outage \d\.\d s$")
         # 2 ms from dc1 and 4 ms from dc2. An fsync and the CPUs add 2.3 ms.
         self.assertEqual(self.text(".cut[data-key=witness] small"), "no failover, then 5.3 ms")
@@ -122,10 +122,11 @@ class SitesOnProgram(OnProgram, Sites):
         self.change(self.press, ".cut[data-key=dc1]")
         self.assertIn("a new run in which witness has power", self.text("#toast"))
         self.assertIn("Writes resume after", self.text("#headline"))
-        self.assertIn("If dc1 held the leader-election leases, Kubernetes works again after about 18 s.",
-                      self.text("#why"))
-        self.assertIn("Kubernetes works again about 18 s after dc1 or dc2 is lost.", self.text("#kubernetes"))
-        self.assertEqual(self.texts("#losses td:nth-of-type(3)"), ["18 s", "18 s", "1 s"])
+        # A lease lasts 15 s, and a standby polls it every 2 to 4.4 s.
+        self.assertRegex(self.text("#why"),
+                         r"If dc1 held the leader-election leases, Kubernetes works again after about (1[5-9]|2[01]) s")
+        self.assertRegex(self.text("#kubernetes"), r"Kubernetes works again about (1[5-9]|2[01]) s after dc1 or dc2")
+        self.assertRegex(" ".join(self.texts("#losses td:nth-of-type(3)")), r"^((1[5-9]|2[01]) s ){2}[0-3] s$")
         self.change(self.press, ".event.heals")  # the run stays that of the placement
         self.assertEqual(self.texts(".dark-site strong"), ["dc1"])
 
