@@ -94,6 +94,16 @@ TEST_F(Invariance, AClusterIsNotBetterThanItself)
               "same");
 }
 
+// With the seeds 1 to 5, the witness succeeds the lost leader every time in one file, and never in the other.
+TEST_F(Invariance, AVerdictThatDependsOnTheSuccessorGetsMoreSeeds)
+{
+    const auto comparison = Output("compare witness.yaml witness-renamed.yaml");
+    EXPECT_TRUE(Says(comparison, "20 seeds"));
+    EXPECT_EQ(Json("compare results/witness results/witness-renamed")["verdicts"][0]["verdict"],
+              "no difference");
+    EXPECT_TRUE(Says(Output("compare lan --vary member.disk=ssd,hdd"), " 5 seeds"));
+}
+
 // The first of two followers times out after 1 + (1 - sqrt(0.1)) = 1.68 s in the 90th percentile, and its election takes two RTTs.
 TEST_F(Invariance, AnObjectiveAboutAFailoverHasTheSameVerdictWithEverySeed)
 {

@@ -104,7 +104,7 @@ CompareRuns(const study::CompareOptions& inputs, const ComparisonOutput& options
                                        : study::MetricNamed(options.by, runs.Scenarios().empty());
     PrintWarnings(runs.Scenarios());
     study::ObjectivesOf({}, options.objectives); // Refuse a wrong one before any run.
-    const auto comparison = runs.Run(study::Ns3Simulator());
+    const auto comparison = runs.Run(study::Ns3Simulator(), by);
     std::vector<Scenario> scenarios;
     std::ranges::transform(comparison.sides, std::back_inserter(scenarios), [](const auto& side) {
         return side.scenario.value_or(Scenario());
@@ -174,12 +174,13 @@ AddCompareCommand(CLI::App& app)
     auto* out = AddOutputOption(
         *command, "-o,--out", options->directory, "Directory for the results [results]", "DIR");
     AddForceOption(*command);
-    auto* replications = command
-                             ->add_option("-n,--replications",
-                                          options->replications,
-                                          "Repetitions of each scenario, with consecutive seeds "
-                                          "[5, or those that the results have]")
-                             ->check(CLI::Range(1, 10'000));
+    auto* replications =
+        command
+            ->add_option("-n,--replications",
+                         options->replications,
+                         "Repetitions of each scenario, with consecutive seeds "
+                         "[5, or 20 if those leave the verdict open; for results, all]")
+            ->check(CLI::Range(1, 10'000));
     AddByOption(*command, options->by);
     AddObjectiveOption(*command, options->objectives);
     AddDetailsOption(*command, options->details);

@@ -200,9 +200,12 @@ OrderedJson
 VerdictJson(const study::Verdict& verdict)
 {
     OrderedJson json = {{"verdict", NameOf(verdict.kind)}};
-    for (const auto& [metric, outcome, tendency, difference, ratio] : verdict.contrasts)
+    for (const auto& contrast : verdict.contrasts)
     {
-        auto& row = json["metrics"][metric->name] = {{"outcome", NameOf(outcome)}};
+        const auto& difference = contrast.difference;
+        const auto& ratio = contrast.ratio;
+        auto& row =
+            json["metrics"][contrast.metric->name] = {{"outcome", NameOf(contrast.outcome)}};
         if (difference.count > 0)
         {
             row.update({{"difference", difference.estimate},

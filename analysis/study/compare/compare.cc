@@ -176,6 +176,22 @@ DefaultReplications(const std::vector<CompareInput>& inputs)
     return fewest;
 }
 
+bool
+HasOpenVerdict(const std::vector<Contender>& all, const DecidingMetric& by)
+{
+    for (std::size_t i = 0; i < all.size(); ++i)
+    {
+        for (std::size_t j = 0; j < i; ++j)
+        {
+            if (VerdictOf(all[j].runs, all[i].runs, by).IsOpen())
+            {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /// The scenario that was run, or that stands beside a result.
 std::optional<Scenario>
 ScenarioOfInput(const CompareInput& input)
@@ -233,12 +249,14 @@ ComparedRuns::ComparedRuns(const CompareOptions& options)
                          Mismatch("a scenario to change", "only results"));
     }
     auto& replications = m_options.replications;
+    m_mayAddSeeds = replications == 0 && Scenarios().size() == m_inputs.size();
     replications = replications > 0 ? replications : DefaultReplications(m_inputs);
-    if (replications > 1 && !Scenarios().empty())
+    const auto most = m_mayAddSeeds ? REPLICATIONS_IF_OPEN : replications;
+    if (most > 1 && !Scenarios().empty())
     {
-        CheckReplications(m_inputs, replications);
+        CheckReplications(m_inputs, most);
     }
-    CheckDirectories(m_inputs, replications);
+    CheckDirectories(m_inputs, most);
 }
 
 std::vector<Scenario>
@@ -285,15 +303,27 @@ ComparedRuns::UseOneTransport()
     {
         scenario->transport = "tcp";
     }
+    m_runs.assign(m_inputs.size(), {});
     return true;
 }
 
 Comparison
-ComparedRuns::Run(const Simulator& simulator)
+ComparedRuns::Run(const Simulator& simulator, const DecidingMetric& by)
+{
+    auto comparison = Complete(simulator);
+    if (m_mayAddSeeds && m_missing.empty() && HasOpenVerdict(ContendersOf(comparison.sides), by))
+    {
+        m_options.replications = REPLICATIONS_IF_OPEN;
+        return Complete(simulator);
+    }
+    return comparison;
+}
+
+Comparison
+ComparedRuns::Complete(const Simulator& simulator)
 {
     do
     {
-        m_runs.assign(m_inputs.size(), {});
         m_options.replications > 1 && !Scenarios().empty() ? RunSeeds(simulator)
                                                            : RunOnce(simulator);
     } while (UseOneTransport());
@@ -332,14 +362,15 @@ ComparedRuns::RunSeeds(const Simulator& simulator)
         std::vector<std::string> failures; //!< Why runs have none.
     };
 
-    std::vector<Seed> seeds(m_options.replications);
+    const auto finished = m_runs.front().size();
+    std::vector<Seed> seeds(m_options.replications - finished);
     const auto count =
         m_inputs.size(); // tasks count the inputs of one seed, then those of the next
     RunBatch(
         count * seeds.size(),
         {.jobs = m_options.jobs, .title = "compare", .logsProgress = true, .interruptible = true},
         [&](std::size_t task) {
-            return RunReplication(m_inputs[task % count], task / count, simulator);
+            return RunReplication(m_inputs[task % count], finished + task / count, simulator);
         },
         [&](std::size_t task, const TaskOutcome& run) {
             auto& seed = seeds[task / count];
@@ -361,7 +392,7 @@ ComparedRuns::RunSeeds(const Simulator& simulator)
         const auto& [runs, failures] = seeds[i];
         if (runs.size() < count)
         {
-            m_missing.push_back({m_inputs[0].scenario->seed + i,
+            m_missing.push_back({m_inputs[0].scenario->seed + finished + i,
                                  failures.empty() ? "interrupted" : output::Join(failures, "; ")});
             continue;
         }

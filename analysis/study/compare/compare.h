@@ -20,7 +20,7 @@ struct CompareOptions
     std::vector<std::string> inputs; //!< Scenarios, which are run, and results, which are read.
     std::vector<std::string> settings;
     std::string directory = "results";
-    /// 0: DEFAULT_REPLICATIONS for scenarios, and as many as all results have.
+    /// 0: DEFAULT_REPLICATIONS or REPLICATIONS_IF_OPEN for scenarios, and as many as all results have.
     std::uint64_t replications = 0;
     std::size_t jobs = DefaultJobs();
     Shorthand shorthand = {};
@@ -50,7 +50,7 @@ class ComparedRuns
     /// Those that will be run. After Run, they state the transport that ran.
     std::vector<Scenario> Scenarios() const;
 
-    Comparison Run(const Simulator& simulator);
+    Comparison Run(const Simulator& simulator, const DecidingMetric& by = {});
 
     /// Save what has not been saved yet.
     /// @throws Violation, RunError if a seed has no result, or could not be saved
@@ -60,6 +60,8 @@ class ComparedRuns
     std::vector<std::string> InputWarnings() const;
 
   private:
+    /// Adds the repetitions that are missing, with one transport for all.
+    Comparison Complete(const Simulator& simulator);
     /// @return whether a run needed packets, and the others must be repeated with them
     bool UseOneTransport();
     void RunOnce(const Simulator& simulator);
@@ -70,6 +72,7 @@ class ComparedRuns
     std::vector<std::vector<Summary>> m_runs; //!< By input, then by seed.
     std::vector<MissingSeed> m_missing;
     std::map<std::size_t, std::vector<RunResult>> m_toSave; //!< By the number of the input.
+    bool m_mayAddSeeds = false; //!< Whether the user left the number of repetitions open.
     bool m_violated = false;
     std::string m_saveError; //!< Why a worker process could not write its files.
 };

@@ -14,6 +14,9 @@ namespace etcdlab::study
 
 /// The repetitions of a comparison. With five, a t-interval is less than twice as wide as with very many.
 inline constexpr std::uint64_t DEFAULT_REPLICATIONS = 5;
+/// The repetitions if those leave a verdict open. They miss a successor that wins a third of the
+/// elections with a probability of 0.03 %, instead of 13 %.
+inline constexpr std::uint64_t REPLICATIONS_IF_OPEN = 20;
 
 /// A scenario's results. All sides of a comparison have as many, and if several, of the same seeds.
 struct Side

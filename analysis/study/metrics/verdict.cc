@@ -9,6 +9,7 @@
 #include <cmath>
 #include <functional>
 #include <numeric>
+#include <set>
 
 namespace etcdlab::study
 {
@@ -182,6 +183,8 @@ ContrastOfPairs(const ReadingPairs& pairs, const MetricInfo& metric, double conf
     }
     contrast.metric = &metric;
     contrast.ratio = PairedRatio(pairs.Of(&Reading::value));
+    contrast.dependsOnSuccessor =
+        metric.source == MetricSource::LATENCY && pairs.LargerMean(&Reading::isRandom) > 0;
     return contrast;
 }
 
@@ -198,6 +201,25 @@ Verdict::First(Contrast::Outcome outcome) const
 {
     const auto found = std::ranges::find(contrasts, outcome, &Contrast::outcome);
     return found == contrasts.end() ? nullptr : &*found;
+}
+
+bool
+Verdict::IsOpen() const
+{
+    std::set<Contrast::Outcome> indicated;
+    std::set<Contrast::Outcome> established;
+    for (const auto& contrast : contrasts)
+    {
+        if (contrast.tendency != Contrast::SAME)
+        {
+            indicated.insert(contrast.tendency);
+        }
+        if (contrast.IsClear() && !contrast.dependsOnSuccessor)
+        {
+            established.insert(contrast.outcome);
+        }
+    }
+    return kind != DIFFERENT_LOADS && indicated != established;
 }
 
 Verdict

@@ -32,6 +32,8 @@ struct Contrast
     Outcome tendency = SAME;        //!< What the estimate alone would give.
     PairedInterval difference = {}; //!< Variant minus baseline. There is none of unbounded values.
     PairedInterval ratio = {};      //!< Variant to baseline. Likewise.
+    /// Whether it is a latency after a failover, which depends on the member that won the election.
+    bool dependsOnSuccessor = false;
 
     bool IsClear() const
     {
@@ -62,6 +64,10 @@ struct Verdict
 
     /// nullptr if no metric has this outcome.
     const Contrast* First(Contrast::Outcome outcome) const;
+
+    /// Whether a gain or a loss is indicated only by metrics that are unresolved or depend on the
+    /// successor. A few repetitions may all elect the same one, and their interval then misses the others.
+    bool IsOpen() const;
 };
 
 /// The one metric that decides instead of the primary ones, if the user names one.

@@ -182,6 +182,24 @@ TEST(Verdict, IsDominance)
     EXPECT_EQ(VerdictOf(all[0].runs, busier).kind, Verdict::DIFFERENT_LOADS);
 }
 
+TEST(Verdict, IsOpenIfItRestsOnTheSuccessorOrOnAnUnresolvedMetric)
+{
+    const auto healthy = MetricNamed("write_mean_ms");
+    const auto degraded = MetricNamed("degraded_write_mean_ms");
+    const auto runs = [&](const std::vector<Reading>& before, double after) {
+        const Reading elected{.value = after, .isRandom = true};
+        return RunsReading({{healthy.name, before}, {degraded.name, {elected, elected, elected}}});
+    };
+    const auto isOpen = [&](const Runs& variant) {
+        return VerdictIn(runs({{10}, {10}, {10}}, 20), variant, {&healthy, &degraded}).IsOpen();
+    };
+    EXPECT_FALSE(isOpen(runs({{10}, {10}, {10}}, 20)));
+    EXPECT_TRUE(isOpen(runs({{10}, {10}, {10}}, 40)));
+    EXPECT_FALSE(isOpen(runs({{15}, {15}, {15}}, 40))) << "It is worse with any successor.";
+    EXPECT_TRUE(isOpen(runs({{5}, {5}, {5}}, 40))) << "It is better, or a trade-off.";
+    EXPECT_TRUE(isOpen(runs({{10}, {10}, {40}}, 20))) << "The difference is 10 +- 43.";
+}
+
 TEST(Verdict, HoldsForAllMetricsTogether)
 {
     // The differences 2, 3 and 4 have t = 5.2. That exceeds 4.303 for 95 %, but not 6.205 for 97.5 %.
