@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// etcdlab import: scenarios from real members' pages. Those in real-pages/ are of Debian's etcd 3.4.23, three members and
-// the client on one machine of two cores, before and after 12 s in which one client put 759 values a second, each in
+// etcdlab import: scenarios from real members' pages. Those in real-pages/ are of Debian's etcd 3.4.23, three members without
+// TLS and the client on one machine of two cores, before and after 12 s in which one client put 759 values a second, each in
 // 1.32 ms on average. They have the families that import reads.
 #include "model/base/units.h"
 #include "test/system/program-fixture.h"
@@ -45,10 +45,10 @@ TEST_F(Import, PredictsWhatTheClientOfTheRealClusterMeasured)
               std::string::npos)
         << outcome.out;
 
-    ASSERT_EQ(
-        Run("run cluster.json --set workload.rate=null --set workload.concurrency=1 --out one")
-            .code,
-        0);
+    ASSERT_EQ(Run("run cluster.json --set workload.rate=null --set workload.concurrency=1 --set "
+                  "client.tls=false --out one")
+                  .code,
+              0);
     const auto summary = Json::parse(Contents(m_directory / "one/summary.json"));
     EXPECT_NEAR(
         summary.at("latency_ms").at("put").at("all").at("mean").get<double>(), 1.32, 0.2 * 1.32);

@@ -103,9 +103,10 @@ TEST(OrdinaryMachines, DelayWatchesAlikeOverBothTransports)
 {
     const auto delay = [](const std::string& transport, int warmup) {
         const auto run = RunChecked(ReadScenarioText(
-            R"({ "default_link": { "rtt": "0.5ms" }, "leader": "e1",
+            R"({ "default_link": { "rtt": "0.5ms" }, "leader": "e1", "default_interfaces": false,
+                 "client": { "tls": false },
                  "member": { "cpu": { "profile": "ideal", "cores": 4, "request": "140us", "batched_request": "140us" } },
-                 "workload": { "rate": "200/s", "count": 100, "value_size": "30kB", "watchers": 200, "keys": 1000 } })",
+                 "workload": { "rate": "200/s", "arrivals": "even", "count": 100, "value_size": "30kB", "watchers": 200, "keys": 1000 } })",
             "x.json",
             {"transport=" + transport, "workload.warmup=" + std::to_string(warmup)}));
         const double mean = run.summary.watchDelay.at("api").mean;

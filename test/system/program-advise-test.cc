@@ -139,7 +139,7 @@ TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
     EXPECT_TRUE(Has(all, "Simulated: 10 of 10 choices") && Has(all, "leader paused")) << all;
 }
 
-TEST_F(Program, AdviseEstimatesTheOutageOfKubernetesWithinThreeSecondsOfItsSimulation)
+TEST_F(Program, AdviseHasTheOutageOfKubernetesThatRunsHave)
 {
     Write("rtt.csv", "a,b,10\na,c,10\nb,c,10\n");
     for (const std::string topology : {"stacked", "external"})
@@ -150,9 +150,9 @@ TEST_F(Program, AdviseEstimatesTheOutageOfKubernetesWithinThreeSecondsOfItsSimul
         const auto choice = json::parse(advice.out)["choices"][0];
         auto scenario = choice["scenario"];
         scenario.erase("workload");
-        scenario["transport"] = "message";
+
         scenario["leader"] = "e1";
-        scenario["kubernetes"] = {{"version", "1.34"}, {"nodes", 1}, {"duration", "45s"}};
+        scenario["kubernetes"] = {{"nodes", 0}};
         scenario["faults"] = {{{"at", "5s"}, {"type", "site-loss"}, {"target", "a"}}};
         constexpr int SEEDS = 3;
         double mean = 0;
@@ -163,9 +163,9 @@ TEST_F(Program, AdviseEstimatesTheOutageOfKubernetesWithinThreeSecondsOfItsSimul
                 etcdlab::RunChecked(etcdlab::ReadScenarioText(scenario.dump(), topology));
             const auto cluster = run.result.kubernetes.value_or(etcdlab::KubernetesResult{});
             const auto disruptions = etcdlab::MakeAvailability(cluster).disruptions;
-            mean += etcdlab::ToSeconds(etcdlab::LongestLength(disruptions)) / SEEDS;
+            mean += etcdlab::ToSeconds(etcdlab::TotalLength(disruptions)) / SEEDS;
         }
-        EXPECT_NEAR(choice["losses"]["a"]["kubernetes_outage_s"], mean, 3) << topology;
+        EXPECT_NEAR(choice["losses"]["a"]["kubernetes_outage_s"], mean, 0.1 * mean) << topology;
     }
 }
 

@@ -17,6 +17,8 @@ namespace
 
 /// The formula has no queues, so it seldom says too much. A choice within this share of the best may beat it.
 constexpr double NEAR_BEST = 0.1;
+/// Leases and keepalives make Kubernetes' outage vary by about 15 %, but its runs take ten times as long.
+constexpr std::size_t KUBERNETES_SEEDS = 3;
 
 bool
 IsNear(const Choice& choice, const Choice& best)
@@ -63,7 +65,7 @@ BeginLossTrials(const Choice& choice, AdviceStep::Part part, const Alternative& 
     {
         settings.insert(settings.end(), {"workload=null", "until=null", "kubernetes.nodes=0"});
     }
-    const std::size_t seeds = hasKubernetes ? 1 : LOSSES_SIMULATED;
+    const std::size_t seeds = hasKubernetes ? KUBERNETES_SEEDS : LOSSES_SIMULATED;
     const auto layout =
         PlanReview({{alternative.name, read, settings}}, {.replications = seeds, .only = kind})
             .layouts.front();
