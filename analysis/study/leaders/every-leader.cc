@@ -111,7 +111,7 @@ Slowness(const LeaderReadings& run)
     };
     return {of("no_commit_ms").severity + of("cut_off_ms").severity,
             of("disrupted_s").value,
-            of("no_commit_ms").value,
+            of("no_commit_ms").value + of("cut_off_ms").value,
             of("mean_ms").value};
 }
 
