@@ -109,6 +109,7 @@ nav:
       - explanation/validation.md
       - explanation/validation-data.md
       - explanation/thesis.md
+      - explanation/etcd-3-5.md
       - explanation/etcd-3-7.md
       - explanation/other-tools.md
   - Developers:

@@ -434,13 +434,33 @@ FaultHooks::ChangeLink(const std::string& from, const std::string& to, const Lin
 }
 
 Undo
-FaultHooks::SlowDisk(const std::string& member, double factor, Duration latency)
+FaultHooks::SlowDisk(const std::string& member, DiskChoice disk, double factor, Duration latency)
+{
+    return HoldDisks(member, disk, [factor, latency](DiskFaults& faults, Holder holder) {
+        faults.slow[holder] = {factor, latency};
+    });
+}
+
+Undo
+FaultHooks::HoldDisks(const std::string& member,
+                      DiskChoice disk,
+                      const std::function<void(DiskFaults&, Holder)>& add)
 {
     const auto holder = ++m_next;
-    m_processes[member].slowDisk[holder] = {factor, latency};
+    for (auto& [role, faults] : m_processes[member].disks)
+    {
+        if (disk.value_or(role) == role)
+        {
+            add(faults, holder);
+        }
+    }
     ApplyDisk(member);
     return [this, member, holder] {
-        m_processes[member].slowDisk.erase(holder);
+        for (auto& [role, faults] : m_processes[member].disks)
+        {
+            faults.stuck.erase(holder);
+            faults.slow.erase(holder);
+        }
         ApplyDisk(member);
     };
 }
@@ -449,24 +469,19 @@ Duration
 FaultHooks::DiskDelay(const std::string& member, Duration usual) const
 {
     const auto holds = m_processes.find(member);
-    if (holds == m_processes.end() || holds->second.slowDisk.empty())
+    if (holds == m_processes.end() || holds->second.disks.at(DiskRole::WAL).slow.empty())
     {
         return {};
     }
-    const auto& slow = holds->second.slowDisk.rbegin()->second;
+    const auto& slow = holds->second.disks.at(DiskRole::WAL).slow.rbegin()->second;
     return std::chrono::round<Duration>(usual * (slow.factor - 1)) + slow.latency;
 }
 
 Undo
-FaultHooks::StickDisk(const std::string& member)
+FaultHooks::StickDisk(const std::string& member, DiskChoice disk)
 {
-    const auto holder = ++m_next;
-    m_processes[member].stuckDisk.insert(holder);
-    ApplyDisk(member);
-    return [this, member, holder] {
-        m_processes[member].stuckDisk.erase(holder);
-        ApplyDisk(member);
-    };
+    return HoldDisks(
+        member, disk, [](DiskFaults& faults, Holder holder) { faults.stuck.insert(holder); });
 }
 
 Undo
@@ -486,9 +501,12 @@ void
 FaultHooks::ApplyDisk(const std::string& member)
 {
     const auto& holds = m_processes[member];
-    const auto slow = holds.slowDisk.empty() ? Slowdown{} : holds.slowDisk.rbegin()->second;
-    Member(member)->SetDiskSlowdown(slow.factor, slow.latency);
-    Member(member)->SetDiskStuck(!holds.stuckDisk.empty());
+    for (const auto& [role, faults] : holds.disks)
+    {
+        const auto slow = faults.slow.empty() ? Slowdown{} : faults.slow.rbegin()->second;
+        Member(member)->SetDiskSlowdown(role, slow.factor, slow.latency);
+        Member(member)->SetDiskStuck(role, !faults.stuck.empty());
+    }
     Member(member)->SetDiskFull(!holds.fullDisk.empty());
 }
 

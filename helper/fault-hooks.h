@@ -100,8 +100,11 @@ class FaultHooks : public FaultSite
     Undo ChangeLink(const std::string& from,
                     const std::string& to,
                     const LinkChange& change) override;
-    Undo SlowDisk(const std::string& member, double factor, Duration latency) override;
-    Undo StickDisk(const std::string& member) override;
+    Undo SlowDisk(const std::string& member,
+                  DiskChoice disk,
+                  double factor,
+                  Duration latency) override;
+    Undo StickDisk(const std::string& member, DiskChoice disk) override;
     Undo FillDisk(const std::string& member) override;
 
   private:
@@ -115,14 +118,19 @@ class FaultHooks : public FaultSite
         Duration latency{0};
     };
 
+    struct DiskFaults
+    {
+        Holders stuck;
+        std::map<Holder, Slowdown> slow;
+    };
+
     /// The faults that hold one process.
     struct Process
     {
         Holders down;
         Holders paused;
-        Holders stuckDisk;
         Holders fullDisk;
-        std::map<Holder, Slowdown> slowDisk;
+        std::map<DiskRole, DiskFaults> disks = {{DiskRole::DATA, {}}, {DiskRole::WAL, {}}};
         std::map<Holder, double> clock;
     };
 
@@ -135,6 +143,10 @@ class FaultHooks : public FaultSite
     void StartIfFree(const std::string& process);
     Undo HoldDown(const std::string& process);
     void AwaitService(const std::vector<std::string>& members, const Answer& done);
+    /// @param add enters the fault for its holder, at each chosen disk
+    Undo HoldDisks(const std::string& member,
+                   DiskChoice disk,
+                   const std::function<void(DiskFaults&, Holder)>& add);
     void ApplyDisk(const std::string& member);
     void ApplyClock(const std::string& member);
 

@@ -3,6 +3,7 @@
 
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/peers/peer-http.h"
+#include "model/etcd/peers/peer-pipeline.h"
 #include "model/etcd/peers/peer-stream-writer.h"
 #include "model/etcd/server/snapshots.h"
 #include "model/kubernetes/connection/api-frames.h"
@@ -126,7 +127,7 @@ NameBatch(const RaftBatch& batch)
 MessageName
 NameMessage(const Message* message)
 {
-    if (const auto* batch = dynamic_cast<const RaftBatch*>(message))
+    if (const auto* batch = RaftBatchIn(message))
     {
         return NameBatch(*batch);
     }
@@ -155,6 +156,14 @@ std::string
 NameRaftMessage(const raft::Message& message)
 {
     return RaftTypeName(message.type) + RaftDetail(message, {&message, 1});
+}
+
+const RaftBatch*
+RaftBatchIn(const Message* message)
+{
+    const auto* request = dynamic_cast<const PeerHttpRequest*>(message);
+    const auto* post = request != nullptr ? As<RaftPost>(request->body) : nullptr;
+    return post != nullptr ? &post->batch : dynamic_cast<const RaftBatch*>(message);
 }
 
 const raft::Message*

@@ -10,6 +10,8 @@
 namespace etcdlab
 {
 
+struct RaftBatch;
+
 struct MessageName
 {
     std::string name; //!< "/etcdserverpb.KV/Put", "MsgApp, entry 334", "PING"
@@ -25,6 +27,9 @@ MessageName NameMessage(const Message* message);
 
 /// The name of a Raft message that is sent alone.
 std::string NameRaftMessage(const raft::Message& message);
+
+/// The Raft messages that a stream or a POST carries; nullptr if it is something else.
+const RaftBatch* RaftBatchIn(const Message* message);
 
 /// The MsgSnap that a request between members carries; nullptr for any other message.
 const raft::Message* SnapshotIn(const MessagePtr& message);

@@ -23,10 +23,10 @@ set(ETCDLAB_SLOW_TESTS
     LengthOfRun.InA* Loads.HaveACapacity* DescribedCluster.LosesItsNodes* Reviews.NoticeALoadThatIsNotServed*
     Reviews.DoNotCountAFailureAsSurvived* SoundProgram.ACapacityHoldsInALongerRun
     SweepProgram.ASweepBecomesAFigureForPrint SoundProgram.ImportKeepsTheRarestFsyncs Import.OfHostsIsFollowedByCommandsThatWork
-    Program.AdviseForTheThesisLinks* Program.AdviseEstimatesTheOutage* ApiServer.AnIdleClusterAsks*
+    Program.AdviseForTheThesisLinks* Program.AdviseHasTheOutageOfKubernetes* ApiServer.AnIdleClusterAsks*
     # Cases that have no short test yet, although their commands and faults do. The default part does not check them.
     SoundProgram.TimersDoNotTake* HealthChecks.MustConnect* ReportProgram.ShowsWhatWasMeasuredOfTheSame* Recovery.WatchesMissChanges*
-    RunLadder.FollowsTheRequestsOfAnApiServer Fault.GracefulStopCutsOff* LargeCluster.RunsWithManyConnections*
+    RunLadder.FollowsTheRequestsOfAnApiServer Fault.GracefulStopCutsOff* LargeCluster.RunsWithManyMembers*
     # Whole Helm installs beyond the first. The default part has no install during which the leader crashes.
     Install.SameWork* Install.ACrash* ReportProgram.ShowsTheThesis*)
 

@@ -121,7 +121,7 @@ class Builder
         {
             return Duration{0};
         }
-        const DiskConfig& disk = m_input.member(member).disk;
+        const DiskConfig& disk = m_input.member(member).WalDisk();
         const auto slow = m_input.slow.find(member);
         const auto& cpu = m_input.member(member).cpu;
         const CpuCosts costs(cpu);

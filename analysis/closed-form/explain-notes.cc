@@ -28,7 +28,7 @@ SyncTimesVary(const Scenario& scenario)
 {
     const auto& members = scenario.topology.members;
     return std::any_of(members.begin(), members.end(), [&](const std::string& member) {
-        const DiskConfig& disk = scenario.Member(member).disk;
+        const DiskConfig& disk = scenario.Member(member).WalDisk();
         return disk.syncMin < disk.syncMax || !disk.syncTimes.empty();
     });
 }

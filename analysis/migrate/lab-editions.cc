@@ -32,13 +32,15 @@ EditionsOf(const fs::path& labs, const std::string& name)
     return editions;
 }
 
-/// A lab's task and criteria, without the paths of its scenarios, which depend on where it is.
+/// A lab's task and criteria, without the paths of its scenarios, which depend on where it is, and without
+/// its tolerances, which an edition gains if its runs cannot be repeated exactly.
 nlohmann::json
 ContentOfLab(const fs::path& file)
 {
     auto content = ParseDocument(ReadInputFile(file), file.string()).value.flatten();
-    std::erase_if(content.get_ref<nlohmann::json::object_t&>(),
-                  [](const auto& value) { return value.first.ends_with("/scenario"); });
+    std::erase_if(content.get_ref<nlohmann::json::object_t&>(), [](const auto& value) {
+        return value.first.ends_with("/scenario") || value.first.ends_with("/within");
+    });
     return content;
 }
 

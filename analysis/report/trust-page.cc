@@ -260,7 +260,7 @@ ValidationSummary(const std::vector<Reference>& references, const Observer& obse
             for (const auto& figure : group.figures)
             {
                 const bool isFitted = !figure.fitted.empty();
-                if (figure.measured.size() == 1)
+                if (!figure.IsRange())
                 {
                     errors[{isFitted, isFitted ? "(fitted values)" : group.regime}].push_back(
                         {CompareFigure(figure, observe).error, group.title + ": " + figure.shows});

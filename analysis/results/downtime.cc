@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/downtime.h"
 
+#include "analysis/results/phases.h"
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -109,6 +111,78 @@ HarmOfHealthyRun(const RunFacts& facts)
         share(facts.clients->badTime),
         share(TotalLength(Intersection(WindowsOf(facts.timelines->commit), {load})))};
     return harm == HealthyHarm() ? std::nullopt : std::optional(harm);
+}
+
+namespace
+{
+
+/// When failures ended, and when an operator started members again.
+std::set<Duration>
+RepairTimes(const std::vector<LoggedFault>& faults)
+{
+    using enum FaultEffect;
+    std::set<Duration> repairs;
+    for (const auto& fault : faults)
+    {
+        const auto& record = fault.record;
+        if (record.target.empty())
+        {
+            continue;
+        }
+        if (HasEffect(record.type, {RESTARTS_MEMBER, BEGINS_CLUSTER}))
+        {
+            repairs.insert(record.start);
+        }
+        else if (!IsOperation(fault) && record.end)
+        {
+            repairs.insert(*record.end);
+        }
+    }
+    return repairs;
+}
+
+/// The first time from `start` on that is in no period, or Duration::max(). @param periods by their starts
+Duration
+FirstTimeOutside(const Timeline& periods, Duration start)
+{
+    for (const auto& period : periods)
+    {
+        if (period.time.start <= start)
+        {
+            start = period.downAtEnd ? Duration::max() : std::max(start, period.time.end);
+        }
+    }
+    return start;
+}
+
+} // namespace
+
+std::optional<Duration>
+RecoveryTime(const std::vector<LoggedFault>& faults, const Timelines& timelines, Timeline voters)
+{
+    auto periods = std::move(voters);
+    periods.insert(periods.end(), timelines.commit.begin(), timelines.commit.end());
+    for (const auto& [name, timeline] : timelines.apiServers)
+    {
+        periods.insert(periods.end(), timeline.begin(), timeline.end());
+    }
+    std::ranges::sort(periods, {}, [](const Period& each) { return each.time.start; });
+    const auto repairs = RepairTimes(faults);
+    std::optional<Duration> longest;
+    for (const auto repair : repairs)
+    {
+        const auto recovered = FirstTimeOutside(periods, repair);
+        if (recovered == Duration::max())
+        {
+            return std::nullopt;
+        }
+        const auto next = repairs.upper_bound(repair);
+        if (next == repairs.end() || *next > recovered) // Otherwise it was waiting for that one.
+        {
+            longest = std::max(longest, std::optional(recovered - repair));
+        }
+    }
+    return longest;
 }
 
 std::uint64_t

@@ -21,6 +21,12 @@ Duration WeightedLength(const Timeline& timeline);
 /// Of a run without faults. It is unset if there was none.
 std::optional<HealthyHarm> HarmOfHealthyRun(const RunFacts& facts);
 
+/// The longest time from a repair until the timelines of commits, of all API servers and of `voters`
+/// are true together. It is unset if nothing was repaired, or if that never happened.
+std::optional<Duration> RecoveryTime(const std::vector<LoggedFault>& faults,
+                                     const Timelines& timelines,
+                                     Timeline voters = {});
+
 /// How many API servers were down at some time.
 std::uint64_t ApiServersLost(const Timelines& timelines);
 

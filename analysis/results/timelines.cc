@@ -169,6 +169,12 @@ Describe(SummaryVisitor& v, Timelines& t, Duration harmEnd)
              "how many further members may fail at the end; absent unless exactly one leader can "
              "commit then"},
             t.toleratedFailures);
+    v.Field(
+        {"recovery_ms",
+         "ms",
+         "longest time from a repair until all voters and API servers could write again; absent "
+         "if nothing was repaired, or if they never could"},
+        t.recovery);
     v.Field({"quorum", "", "periods in which no quorum could communicate"}, t.quorum);
     v.Field({"commit", "", "periods in which no leader could commit"}, t.commit);
     v.Map("api_servers",

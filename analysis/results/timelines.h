@@ -60,7 +60,8 @@ struct Timelines
     std::vector<Window> twoClusters;          //!< When leaders of different clusters could commit.
     /// How many further members may fail at the end. It is unset unless one leader can commit then.
     std::optional<std::uint64_t> toleratedFailures;
-    bool isInferred = false; //!< See InferTimelines.
+    std::optional<Duration> recovery; //!< See RecoveryTime.
+    bool isInferred = false;          //!< See InferTimelines.
     bool operator==(const Timelines&) const = default;
 };
 

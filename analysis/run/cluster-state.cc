@@ -17,7 +17,8 @@ bool
 IsCapable(const EtcdMember& member)
 {
     return member.HasStarted() && (member.IsRunning() || member.IsStarting()) &&
-           !member.IsPaused() && !member.GetDisk().IsStuck() && !member.GetDisk().IsFull();
+           !member.IsPaused() && !member.GetDisk(DiskRole::WAL).IsStuck() &&
+           !member.GetDisk(DiskRole::WAL).IsFull();
 }
 
 bool
@@ -72,16 +73,23 @@ ClusterState::HasQuorum(const Members& among) const
 Flow
 ClusterState::FlowBetween(const EtcdMember& leader, const EtcdMember& member)
 {
-    auto flow = Flow::WORKS;
-    if (&leader != &member)
+    return &leader == &member ? Flow::WORKS
+                              : std::max(FlowOfMessages(leader, member, PeerStreamType::MSG_APP),
+                                         FlowOfMessages(member, leader, PeerStreamType::MESSAGE));
+}
+
+Flow
+ClusterState::FlowOfMessages(const EtcdMember& from, const EtcdMember& to, PeerStreamType type)
+{
+    if (!from.IsRunning() || !to.IsRunning())
     {
-        for (const auto* stream : leader.GetPeerStreams().ReplicationStreams(member.GetMemberId()))
-        {
-            flow =
-                std::max(flow, m_connections.FlowOf(stream, *leader.GetNode(), *member.GetNode()));
-        }
+        return Flow::CLOSED;
     }
-    return flow;
+    const auto& peers = from.GetPeerStreams();
+    const auto* stream = peers.StreamTo(to.GetMemberId(), type);
+    const auto flow = m_connections.FlowOf(stream, *from.GetNode(), *to.GetNode());
+    const bool posts = stream == nullptr && flow != Flow::NO_PATH;
+    return posts && peers.CanPostTo(to.GetMemberId()) ? Flow::WORKS : flow;
 }
 
 /// A leader that is handing over drops all proposals.
@@ -138,6 +146,10 @@ ClusterState::LookAt(const EtcdMember& member)
         return {0, CUT_OFF};
     }
     const auto& leader = **found;
+    if (member.GetDisk(DiskRole::DATA).IsStuck()) // Raft goes on, but it applies nothing.
+    {
+        return {0, DEAD_ENDPOINT};
+    }
     const bool loadsSnapshot =
         member.GetAppliedIndex() + 1 < member.GetRaft().GetLog().FirstIndex();
     if (!member.IsReady() || member.IsLearner() || member.IsDefragmenting() || loadsSnapshot ||
@@ -224,6 +236,21 @@ ClusterState::Writes() const
     return !m_leaders.empty() && std::ranges::all_of(m_leaders, &EtcdMember::IsOutOfSpace)
                ? Reach{0, OutageReason::NO_SPACE}
                : Commit();
+}
+
+Reach
+ClusterState::Voters() const
+{
+    for (const auto* member : m_capable)
+    {
+        const auto reach = Through(member->GetName());
+        if (reach.share < 1 && reach.reason != OutageReason::NO_SPACE &&
+            !(member->IsRunning() && member->IsLearner()))
+        {
+            return reach;
+        }
+    }
+    return {};
 }
 
 Reach

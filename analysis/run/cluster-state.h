@@ -27,6 +27,9 @@ class ClusterState
     /// Commit, unless an alarm rejects all writes.
     Reach Writes() const;
 
+    /// Whether every voter that runs would serve a write, or only an alarm prevents that.
+    Reach Voters() const;
+
     /// What becomes of a write that arrives at this member.
     Reach Through(const std::string& member) const;
 
@@ -54,7 +57,9 @@ class ClusterState
     /// How many voters a member reaches, with itself; 0 if it is no voter.
     std::size_t VotersReached(const EtcdMember& member, const Members& among) const;
     bool HasQuorum(const Members& among) const;
+    /// Of entries to a member, and of its responses.
     Flow FlowBetween(const EtcdMember& leader, const EtcdMember& member);
+    Flow FlowOfMessages(const EtcdMember& from, const EtcdMember& to, PeerStreamType type);
     bool CanCommit(const EtcdMember& leader);
     bool IsCatchingUp(const EtcdMember& member, const EtcdMember& leader);
     Reach LookAt(const EtcdMember& member);

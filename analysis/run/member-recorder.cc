@@ -250,10 +250,10 @@ MemberRecorder::LookAtFaults(Followed& one)
     }
     if (one.member != nullptr && one.member->HasStarted() && m_world.GetFaults() != nullptr)
     {
-        const auto& disk = one.member->GetConfig().disk;
+        const auto& disk = one.member->GetConfig().WalDisk();
         standing.slow =
             m_world.GetFaults()->GetHooks()->DiskDelay(name, (disk.syncMin + disk.syncMax) / 2);
-        standing.stuck = one.member->GetDisk().IsStuck();
+        standing.stuck = one.member->GetDisk(DiskRole::WAL).IsStuck();
     }
 }
 

@@ -149,11 +149,8 @@ RunController::HasBusyDisk() const
 {
     return m_scenario.HasOpenLoop() &&
            std::ranges::any_of(m_world.GetMembers(), [this](const auto& member) {
-               const auto bandwidth =
-                   static_cast<double>(member->GetConfig().disk.bandwidth.bitsPerSecond);
-               return bandwidth > 0 && member->HasStarted() &&
-                      8 * static_cast<double>(member->GetDisk().BytesWritten()) >
-                          BUSY_DISK * bandwidth * ToSeconds(SoFar().Length());
+               return member->HasStarted() &&
+                      member->GetDiskTransferSeconds() > BUSY_DISK * ToSeconds(SoFar().Length());
            });
 }
 

@@ -200,13 +200,8 @@ UtilizationMonitor::Finish(RunResult& result) const
         {
             continue;
         }
-        const auto& name = member->GetName();
-        const auto bandwidth =
-            static_cast<double>(scenario.Member(name).disk.bandwidth.bitsPerSecond);
-        const double writing =
-            bandwidth > 0 ? 8 * static_cast<double>(member->GetDisk().BytesWritten()) / bandwidth
-                          : 0;
-        all.push_back(Busy(Utilization::DISK, name, writing, time));
+        all.push_back(
+            Busy(Utilization::DISK, member->GetName(), member->GetDiskTransferSeconds(), time));
     }
     std::erase_if(all,
                   [&bypassed](const Utilization& each) { return Contains(bypassed, each.at); });

@@ -30,7 +30,7 @@ IsMoreThanEcho(const raft::Message& message)
 bool
 HasLandmark(const MessagePtr& message)
 {
-    const auto* batch = As<RaftBatch>(message);
+    const auto* batch = RaftBatchIn(message.get());
     return batch != nullptr
                ? std::any_of(batch->messages.begin(), batch->messages.end(), IsLandmark)
                : SnapshotIn(message) != nullptr;
@@ -192,7 +192,7 @@ RunRecorder::InWindow(Duration start, Duration end) const
 bool
 RunRecorder::Arrives(const LoggedMessage& entry)
 {
-    if (As<RaftBatch>(entry.message) != nullptr || SnapshotIn(entry.message) != nullptr)
+    if (RaftBatchIn(entry.message.get()) != nullptr || SnapshotIn(entry.message) != nullptr)
     {
         return KeepsRaft(entry);
     }
@@ -237,7 +237,7 @@ RunRecorder::KeepsRaft(const LoggedMessage& entry)
     {
         return HasLandmark(entry.message) && ++m_landmarks <= most;
     }
-    const auto* batch = As<RaftBatch>(entry.message);
+    const auto* batch = RaftBatchIn(entry.message.get());
     const auto count =
         batch == nullptr
             ? 1

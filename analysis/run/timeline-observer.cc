@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/timeline-observer.h"
 
+#include "analysis/results/downtime.h"
 #include "analysis/results/numbers/statistics.h"
 #include "analysis/results/outages/fault-table.h"
 #include "analysis/run/leader-history.h"
+#include "analysis/run/logged-faults.h"
 #include "helper/scenario/control-plane.h"
 #include "model/simulator/clock.h"
 
@@ -240,6 +242,7 @@ TimelineObserver::Look()
     m_clients.Update(m_cluster.Update(pathsChanged) || pathsChanged);
     Note(m_quorum, m_cluster.Quorum());
     Note(m_commit, m_cluster.Commit());
+    m_voters.Set(m_cluster.Voters()); // CatchUpMonitor decides how long a run waits for a member.
     Note(m_split, {.share = m_cluster.IsSplit() ? 0.0 : 1.0});
     m_mayRecover = m_cluster.Commit().mayRecover;
     for (const auto& [name, reach] : m_clients.ApiServers())
@@ -361,6 +364,9 @@ TimelineObserver::Finish(const std::vector<Reign>& reigns, Duration end, Window 
         timelines.kubelets[site] = track.Finish(timelines.end, faults, lastHorizon);
     }
     timelines.toleratedFailures = m_cluster.ToleratedFailures();
+    timelines.recovery = RecoveryTime(LoggedFaults(m_world.GetScenario(), m_world.GetFaults()),
+                                      timelines,
+                                      m_voters.Finish(timelines.end, faults));
     return m_connections.SeesConnections() ? std::optional(timelines) : std::nullopt;
 }
 

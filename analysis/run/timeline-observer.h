@@ -99,6 +99,7 @@ class TimelineObserver
     ClientState m_clients;
     Track m_quorum;
     Track m_commit;
+    Track m_voters;
     Track m_split; //!< It is false while two clusters can commit.
     std::map<std::string, Track> m_apiServers;
     std::map<std::string, Track> m_kubelets;

@@ -94,7 +94,11 @@ InARow(const std::vector<double>& values, const std::string& separator, const st
 std::string
 Allowed(const ReferenceFigure& figure)
 {
-    auto text = TrimmedNumber(100 * figure.tolerance, 1) + " %";
+    auto text = figure.IsRange() ? "none outside" : TrimmedNumber(100 * figure.tolerance, 1) + " %";
+    if (figure.margin > 0)
+    {
+        text += " by over " + TrimmedNumber(figure.margin, 1) + " " + figure.unit;
+    }
     if (figure.resolution > 0)
     {
         text += " + " + TrimmedNumber(figure.resolution / 2, 6) + " " + figure.unit;
@@ -108,7 +112,7 @@ ComparedFigure
 CompareFigure(const ReferenceFigure& figure, const Observer& observe)
 {
     ComparedFigure compared;
-    if (figure.measured.size() == 1)
+    if (!figure.IsRange())
     {
         const double measured = figure.measured[0];
         compared.simulated = {Simulated(figure, observe)};
@@ -120,9 +124,10 @@ CompareFigure(const ReferenceFigure& figure, const Observer& observe)
     const auto& observed = observe(figure.run);
     const auto [least, greatest] =
         std::minmax_element(figure.measured.begin(), figure.measured.end());
-    compared.simulated = {ObservedAt(observed, figure.metric + ".min"),
-                          ObservedAt(observed, figure.metric + ".max")};
-    compared.met = compared.simulated[0] <= *least && *greatest <= compared.simulated[1];
+    compared.simulated = {ObservedAt(observed, figure.metric + ".min") / figure.divisor,
+                          ObservedAt(observed, figure.metric + ".max") / figure.divisor};
+    compared.met = compared.simulated[0] - figure.margin <= *least &&
+                   *greatest <= compared.simulated[1] + figure.margin;
     return compared;
 }
 
@@ -134,7 +139,7 @@ ReferenceTable(const ReferenceGroup& group, const Observer& observe)
     for (const auto& figure : group.figures)
     {
         const auto compared = CompareFigure(figure, observe);
-        const bool single = figure.measured.size() == 1;
+        const bool single = !figure.IsRange();
         const auto error = FixedNumber(100 * compared.error, 1);
         rows.push_back({figure.shows,
                         InARow(figure.measured, ", ", figure.unit),
@@ -142,7 +147,7 @@ ReferenceTable(const ReferenceGroup& group, const Observer& observe)
                         !single              ? (compared.met ? "none outside" : "some outside")
                         : compared.error > 0 ? "+" + error + " %"
                                              : error + " %",
-                        single ? Allowed(figure) : "none outside",
+                        Allowed(figure),
                         figure.fitted.empty() ? "prediction" : "fitted: " + figure.fitted});
     }
     return MarkdownTable(rows);

@@ -216,7 +216,11 @@ ReadFigure(Object& object, const Common& ofGroup)
     figure.plus = object.Number("plus", 0);
     figure.measured = object.Numbers("measured");
     figure.unit = object.Text("unit");
-    if (figure.measured.size() == 1)
+    if (figure.IsRange())
+    {
+        figure.margin = object.Number("margin", 0);
+    }
+    else
     {
         figure.tolerance = object.Number("tolerance_percent", 0) / 100;
         if (figure.tolerance <= 0)

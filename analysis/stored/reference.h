@@ -41,15 +41,21 @@ struct ReferenceFigure
     double divisor = 1; //!< used if `per` is empty
     double times = 1;
     double plus = 0;
-    /// One value, or several. Several values must all lie within the simulated distribution; then
-    /// the value at `metric` has a "min" and a "max".
+    /// One value, or several. See IsRange.
     std::vector<double> measured;
     std::string unit;
     double resolution = 0; //!< the measured value is rounded to multiples of this
-    double tolerance = 0;  //!< allowed share of the measured value; not for several values
+    double tolerance = 0;  //!< allowed share of the measured value, unless IsRange
     std::string fitted;    //!< the constant derived from this figure; empty: it is predicted
     bool isRatio = false;  //!< Whether the value is divided by that of `less` instead.
     bool missed = false;   //!< Whether the model is known to be outside the tolerance.
+    double margin = 0;     //!< By which each end of a range is widened.
+
+    /// Whether all measured values must lie between the "min" and the "max" that `metric` has.
+    bool IsRange() const
+    {
+        return measured.size() > 1 || run.kind == "range";
+    }
 };
 
 /// Figures measured under the same conditions. The page shows them as a table.

@@ -198,19 +198,27 @@ class Checker
                     std::string(member.metricsPort == ETCD_PEER_PORT ? "peer traffic" : "clients") +
                     " on port " + std::to_string(member.metricsPort) + ": expected another port");
         }
-        CheckText(Below(Below(at, "disk"), "sync_times"),
-                  member.disk.syncTimes,
-                  [](const auto& text) { text.empty() ? void() : void(SyncTimes(text)); });
         CheckText(Below(at, "auto_compaction_retention"),
                   member.autoCompactionRetention,
                   [&member](const auto& text) { Retention(member.autoCompactionMode, text); });
-        if (member.disk.syncMin > member.disk.syncMax)
+        CheckDisk(member.disk, Below(at, "disk"));
+        if (member.walDisk)
         {
-            const auto disk = Below(at, "disk");
-            const bool given = m_document.places.contains(Below(disk, "sync_min"));
-            Fail(Below(disk, given ? "sync_min" : "sync_max"),
-                 "sync_min (" + Format(member.disk.syncMin) + ") is above sync_max (" +
-                     Format(member.disk.syncMax) + ")");
+            CheckDisk(*member.walDisk, Below(at, "wal_disk"));
+        }
+    }
+
+    void CheckDisk(const DiskConfig& disk, const std::string& at) const
+    {
+        CheckText(Below(at, "sync_times"), disk.syncTimes, [](const auto& text) {
+            text.empty() ? void() : void(SyncTimes(text));
+        });
+        if (disk.syncMin > disk.syncMax)
+        {
+            const bool given = m_document.places.contains(Below(at, "sync_min"));
+            Fail(Below(at, given ? "sync_min" : "sync_max"),
+                 "sync_min (" + Format(disk.syncMin) + ") is above sync_max (" +
+                     Format(disk.syncMax) + ")");
         }
     }
 
@@ -458,6 +466,7 @@ class Checker
             const auto at = Below("/faults", std::to_string(i));
             Report(CheckFault(m_scenario.faults[i], scope), at);
             CheckRestart(m_scenario.faults[i], at);
+            CheckChosenDisk(m_scenario.faults[i], at);
         }
         if (const auto late = CheckOrder(m_scenario.faults, scope))
         {
@@ -469,6 +478,19 @@ class Checker
             Report(
                 CheckRandomFaults(*m_scenario.randomFaults, ScopeAfter(m_scenario.faults, scope)),
                 "/random_faults");
+        }
+    }
+
+    void CheckChosenDisk(const FaultConfig& fault, const std::string& at) const
+    {
+        for (const auto& member : m_scenario.AllMembers())
+        {
+            const bool isTarget = fault.Target() == member || fault.Target() == LEADER_TARGET;
+            if (isTarget && fault.Find<std::string>("disk") && !m_scenario.Member(member).walDisk)
+            {
+                Fail(Below(at, "disk"),
+                     member + " has only one disk: set member.wal_disk, or remove this key");
+            }
         }
     }
 

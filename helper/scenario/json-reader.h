@@ -65,7 +65,8 @@ class JsonReader
         const auto* j = Take(name);
         if (j && (!std::is_same_v<T, LinkConfig> || JoinsNodes(*j)))
         {
-            ReadGroup(*j, Below(m_pointer, name), config.emplace());
+            // A member's own settings change those that it inherits.
+            ReadGroup(*j, Below(m_pointer, name), config ? *config : config.emplace());
         }
     }
 

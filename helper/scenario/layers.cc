@@ -6,6 +6,7 @@
 #include "helper/scenario/migrate/recorded-scenario.h"
 #include "helper/scenario/shipped.h"
 #include "helper/scenario/string-settings.h"
+#include "model/base/contains.h"
 #include "model/base/json-text.h"
 #include "model/base/nearest.h"
 
@@ -36,7 +37,7 @@ IsLink(const std::vector<std::string>& keys)
 bool
 IsPart(const std::vector<std::string>& keys)
 {
-    return !keys.empty() && (keys.back() == "disk" || keys.back() == "cpu") &&
+    return !keys.empty() && Contains({"disk", "wal_disk", "cpu"}, keys.back()) &&
            ((keys.size() == 2 && keys[0] == "member") ||
             (keys.size() == 3 && keys[0] == "member_overrides"));
 }
@@ -232,6 +233,12 @@ struct KeyList
 
     template <class T>
     void Group(const char* key, const T&, const Knob&)
+    {
+        keys.emplace_back(key);
+    }
+
+    template <class T>
+    void Optional(const char* key, const T&, const Knob&)
     {
         keys.emplace_back(key);
     }

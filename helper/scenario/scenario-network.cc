@@ -157,6 +157,26 @@ AnyWrittenLink(const Scenario& scenario, Predicate holds)
                                [&](const auto& link) { return holds(link.second); });
 }
 
+/// Whether some link loses so many packets, but not all, that most losses end in a timeout. Real etcd's
+/// throughput was closer to that of `message` at 5 % of loss, and to that of `tcp` at 10 %.
+bool
+HasHeavyLoss(const Scenario& scenario)
+{
+    constexpr double HEAVY_LOSS = 0.075;
+    const auto isHeavy = [](std::optional<Share> loss) {
+        return loss && loss->value > HEAVY_LOSS && loss->value < 1;
+    };
+    const auto hasHeavyLoss = [&isHeavy](const LinkConfig& link) {
+        return isHeavy(link.loss) || std::ranges::any_of(link.trace, [&](const TraceStep& step) {
+                   return isHeavy(step.change.loss);
+               });
+    };
+    return AnyWrittenLink(scenario, hasHeavyLoss) ||
+           std::ranges::any_of(scenario.faults, [&isHeavy](const FaultConfig& fault) {
+               return isHeavy(fault.Find<Share>("loss"));
+           });
+}
+
 bool
 NeedsLine(const LinkConfig& link)
 {
@@ -361,7 +381,7 @@ Scenario::FirstTransport() const
     {
         return transport;
     }
-    return WhatNeedsPackets().empty() ? "message" : "tcp";
+    return WhatNeedsPackets().empty() && !HasHeavyLoss(*this) ? "message" : "tcp";
 }
 
 } // namespace etcdlab

@@ -146,8 +146,10 @@ Scenario::FreeOfCharge() const
     constexpr Duration none{0};
     std::vector<std::string> parts;
     if (free([&](const MemberConfig& m) {
-            return m.disk.syncMax > none || !m.disk.syncTimes.empty() ||
-                   m.disk.bandwidth.bitsPerSecond > 0;
+            return std::ranges::any_of(std::array{&m.disk, &m.WalDisk()}, [&](const auto* disk) {
+                return disk->syncMax > none || !disk->syncTimes.empty() ||
+                       disk->bandwidth.bitsPerSecond > 0;
+            });
         }))
     {
         parts.emplace_back("disks");

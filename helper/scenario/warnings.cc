@@ -120,7 +120,7 @@ WarnOfAssumedMedian(const Scenario& scenario, std::vector<Warning>& warnings)
     std::set<std::string> given;
     for (const auto& member : scenario.topology.members)
     {
-        const auto& text = scenario.Member(member).disk.syncTimes;
+        const auto& text = scenario.Member(member).WalDisk().syncTimes;
         if (!text.empty() && SyncTimes(text).LacksMedian() && given.insert(text).second)
         {
             warnings.push_back(

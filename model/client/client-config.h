@@ -83,8 +83,10 @@ Describe(Visitor& v, ClientConfig& c)
          .source = "etcd embed/serve.go:grpcHandlerFunc, golang.org/x/net/http2/config.go"});
     v.Field("retry",
             c.retry,
-            {.help = "The retry policy. none matches kube-apiserver, whose interceptor replaces "
-                     "that of clientv3. clientv3 retries failed requests when that is safe",
+            {.help =
+                 "The retry policy. none matches the writes of kube-apiserver, whose interceptor "
+                 "replaces that of clientv3; since 1.34 it retries reads, which only a kubernetes "
+                 "block simulates. clientv3 retries failed requests when that is safe",
              .source = "etcd 3.4.23 clientv3/retry_interceptor.go",
              .choices = {"none", "clientv3"}});
     v.Field("timeout",

@@ -40,9 +40,11 @@ struct MemberConfig
     DiskConfig disk;
     BackendConfig backend;
     CpuConfig cpu;
-    std::optional<bool> peerTls = {}; //!< If unset, as the scenario's clients.
-    ByteSize databaseSize{0};         //!< Of data that no request touches.
-    QuorumRule quorum = {};           //!< Not a setting of a member, but the scenario's.
+    std::optional<bool> peerTls = {};          //!< If unset, as the scenario's clients.
+    ByteSize databaseSize{0};                  //!< Of data that no request touches.
+    std::optional<bool> peerReadDeadline = {}; //!< If unset, as in its version.
+    std::optional<DiskConfig> walDisk = {};    //!< If unset, the WAL is on `disk`.
+    QuorumRule quorum = {};                    //!< Not a setting of a member, but the scenario's.
     std::optional<std::uint64_t> beyondQuota =
         0; //!< Not a setting: see EtcdMember::AllowBeyondQuota.
 
@@ -55,6 +57,16 @@ struct MemberConfig
     bool PreVote() const
     {
         return preVote.value_or(Version().preVote);
+    }
+
+    bool PeerReadDeadline() const
+    {
+        return peerReadDeadline.value_or(Version().peerReadDeadline);
+    }
+
+    const DiskConfig& WalDisk() const
+    {
+        return walDisk ? *walDisk : disk;
     }
 
     std::uint64_t SnapshotCount() const
@@ -223,10 +235,21 @@ Describe(Visitor& v, MemberConfig& c)
         {.help =
              "Whether messages between members cost CPU time for TLS. If null, client.tls applies",
          .unwrittenIfUnset = true});
+    v.Field("peer_read_deadline",
+            c.peerReadDeadline,
+            {.help =
+                 "Whether a peer stream is dialled again after 5 s of silence, as etcd intends "
+                 "but does only up to 3.4. No flag of etcd sets this. If null, the version decides",
+             .source = "etcd rafthttp/peer.go:ConnReadTimeout",
+             .unwrittenIfUnset = true});
     v.Group("disk",
             c.disk,
-            {.help = "The disk that holds the WAL and the database: the name of a profile, or an "
-                     "object with the disk's settings"});
+            {.help = "The disk that holds the database and, without wal_disk, the WAL: the name of "
+                     "a profile, or an object with the disk's settings"});
+    v.Optional("wal_disk",
+               c.walDisk,
+               {.help = "A dedicated disk for the WAL (--wal-dir), in the form of disk",
+                .unwrittenIfUnset = true});
     v.Group("backend", c.backend, {.help = "When the backend commits its batch of writes to disk"});
     v.Group("cpu",
             c.cpu,

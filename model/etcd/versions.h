@@ -23,6 +23,8 @@ struct EtcdVersion
     std::string release; //!< "3.5.11"
     bool preVote;
     bool rejectHints;
+    bool peerReadDeadline;
+    bool forceKeepsApplied;
     bool countsSelfWhenSynced;
     bool reversesMessages;
     std::uint64_t snapshotCount;
@@ -53,6 +55,8 @@ EtcdVersionOf(Release r)
             .release = Format(r),
             .preVote = since35,
             .rejectHints = since35,
+            .peerReadDeadline = !since35,
+            .forceKeepsApplied = r.Has({{3, 5, 22}, {3, 6, 1}}),
             .countsSelfWhenSynced = since36,
             .reversesMessages = since37,
             .snapshotCount = since36 ? 10'000U : 100'000U,
@@ -147,6 +151,16 @@ Describe(Visitor& v, const EtcdVersion& c)
             {.help = "The leader finds where a follower's log diverges term by term rather than "
                      "entry by entry",
              .source = "raft.go:stepLeader, findConflictByTerm"});
+    v.Field("peer_read_deadline",
+            c.peerReadDeadline,
+            {.help = "A peer stream is dialled again after 5 s of silence. Without this, it "
+                     "resumes after a partition only with TCP's next retransmission",
+             .source = "client/pkg/transport/timeout_transport.go:NewTimeoutTransport"});
+    v.Field("force_keeps_applied",
+            c.forceKeepsApplied,
+            {.help = "--force-new-cluster also keeps the entries that the backend has applied, "
+                     "but that the WAL does not mark as committed",
+             .source = "etcdserver/bootstrap.go:bootstrapCluster"});
     v.Field("counts_self_when_synced",
             c.countsSelfWhenSynced,
             {.help = "The leader counts its own copy of an entry, and a single voter its own vote, "
@@ -192,12 +206,12 @@ Describe(Visitor& v, const EtcdVersion& c)
             {.help = "A retried ReadIndex request gets a new ID, and a response to any of the "
                      "attempts is accepted",
              .source = "etcdserver/v3_server.go:requestCurrentIndex"});
-    v.Field(
-        "progress_when_synced",
-        c.progressWhenSynced,
-        {.help = "A watch progress request gets a response only when all of the stream's watchers "
+    v.Field("progress_when_synced",
+            c.progressWhenSynced,
+            {.help =
+                 "A watch progress request gets a response only when all of the stream's watchers "
                  "are up to date. Kubernetes needs this to serve lists from its watch cache",
-         .source = "mvcc/watchable_store.go:progressIfSync"});
+             .source = "mvcc/watchable_store.go:progressIfSync"});
     v.Field("readyz",
             c.readyz,
             {.help = "The member serves /readyz, which performs a linearizable read",

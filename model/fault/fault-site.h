@@ -4,6 +4,7 @@
 
 #include "model/base/units.h"
 #include "model/etcd/member-request.h"
+#include "model/storage/disk-config.h"
 #include "model/transport/link-config.h"
 
 #include <functional>
@@ -16,6 +17,9 @@ namespace etcdlab
 
 /// Undoes a change. To be called at most once.
 using Undo = std::function<void()>;
+
+/// One of a member's two disks. If it is unset, it means all of them.
+using DiskChoice = std::optional<DiskRole>;
 
 /**
  * The hooks through which faults reach members, proxies, disks and links.
@@ -77,8 +81,11 @@ class FaultSite
                             const std::string& to,
                             const LinkChange& change) = 0;
 
-    virtual Undo SlowDisk(const std::string& member, double factor, Duration latency) = 0;
-    virtual Undo StickDisk(const std::string& member) = 0;
+    virtual Undo SlowDisk(const std::string& member,
+                          DiskChoice disk,
+                          double factor,
+                          Duration latency) = 0;
+    virtual Undo StickDisk(const std::string& member, DiskChoice disk) = 0;
     /// Undone by freeing room on the disk, and starting the member if it has died.
     virtual Undo FillDisk(const std::string& member) = 0;
 

@@ -218,6 +218,12 @@ class AttributeDeclarer
         m_prefix = outer;
     }
 
+    /// A group that may be absent has no attributes. Programs set it in the configuration.
+    template <class Inner>
+    void Optional(const char*, std::optional<Inner>&, const Knob&)
+    {
+    }
+
   private:
     using Find = std::function<const void*(const ns3::ObjectBase&)>;
 

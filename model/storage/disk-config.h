@@ -27,6 +27,13 @@ struct DiskConfig
     auto operator<=>(const DiskConfig&) const = default;
 };
 
+/// What a member keeps on a disk. Both may be on the same one.
+enum class DiskRole
+{
+    DATA, //!< The database and the snapshots (--data-dir).
+    WAL,
+};
+
 /// In a scenario, a disk can be just a profile's name. A profile sets all figures.
 template <class Visitor>
 void

@@ -73,6 +73,13 @@ class Disk
         return m_bytesWritten;
     }
 
+    /// What those bytes take at its bandwidth, without the syncs.
+    double TransferSeconds() const
+    {
+        const auto rate = static_cast<double>(m_config.bandwidth.bitsPerSecond);
+        return rate > 0 ? 8 * static_cast<double>(m_bytesWritten) / rate : 0;
+    }
+
   private:
     Duration SyncLatency();
 

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/storage/member-storage.h"
 
+#include <algorithm>
+
 namespace etcdlab
 {
 
 Duration
 MemberStorage::SaveSnapshot(Duration now, const raft::SnapshotPtr& snapshot, bool fromLeader)
 {
-    disk.Write(now, SNAP_FILE_BYTES, true);
+    const auto fileDone = disk.Write(now, SNAP_FILE_BYTES, true);
     wal.AppendSnapshot(snapshot->term, snapshot->index);
     if (fromLeader)
     {
@@ -17,7 +19,7 @@ MemberStorage::SaveSnapshot(Duration now, const raft::SnapshotPtr& snapshot, boo
     {
         log.WriteSnapshot(snapshot);
     }
-    return disk.Write(now, wal.Flush(true), true);
+    return std::max(fileDone, DiskOf(DiskRole::WAL).Write(now, wal.Flush(true), true));
 }
 
 } // namespace etcdlab

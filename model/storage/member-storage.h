@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What outlives a member's process: its disk and what is on it.
+// What outlives a member's process: its disks and what is on them.
 #pragma once
 
 #include "model/storage/disk.h"
 #include "model/storage/durable-log.h"
 #include "model/storage/wal.h"
 
+#include <optional>
 #include <utility>
 
 namespace etcdlab
@@ -22,6 +23,11 @@ struct MemberStorage
     {
     }
 
+    Disk& DiskOf(DiskRole role)
+    {
+        return role == DiskRole::WAL && walDisk ? *walDisk : disk;
+    }
+
     /**
      * Write a snapshot's file, then its record in the log, each with a sync (etcd 3.4.23
      * etcdserver/storage.go: SaveSnap). The second sync also covers all earlier records of the log.
@@ -33,9 +39,11 @@ struct MemberStorage
     Duration SaveSnapshot(Duration now, const raft::SnapshotPtr& snapshot, bool fromLeader);
 
     Disk disk;
-    Wal wal;                    //!< byte counts
-    std::uint64_t walSyncs = 0; //!< without the backend's syncs, which the disk counts too
-    DurableLog log;             //!< contents
+    std::optional<Disk> walDisk;     //!< Unset if the WAL is on `disk`.
+    raft::Index consistentIndex = 0; //!< The backend's, when the process last ended.
+    Wal wal;                         //!< byte counts
+    std::uint64_t walSyncs = 0;      //!< without the backend's syncs, which the disk counts too
+    DurableLog log;                  //!< contents
 };
 
 } // namespace etcdlab

@@ -169,7 +169,8 @@ class ByteStream
     /// End the stream at once. What is queued is lost, and the other side sees a reset.
     virtual void Abort() = 0;
 
-    /// Bytes accepted by Send that the transport's socket buffer has not taken yet.
+    /// Bytes accepted by Send that the transport's socket buffer has not taken yet (see
+    /// TcpConfig::SendBufferAt). A real program would be blocked in its write.
     virtual std::uint64_t Queued() const = 0;
 
     /// A handler may replace itself.
@@ -215,6 +216,8 @@ struct StreamOptions
     Duration userTimeout{0};
     /// Whether lines count what this end sends as a snapshot. Otherwise the server's port decides.
     bool isSnapshot = false;
+    /// For Connect: probe the other end after so much silence (see TcpKeepalive). 0: never.
+    Duration keepalive{0};
 };
 
 /// Opens and accepts streams between the nodes of a simulation.

@@ -18,8 +18,7 @@ LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
         {
             for (const auto& figure : group.figures)
             {
-                if (figure.measured.empty() ||
-                    (figure.measured.size() == 1 && !(figure.tolerance > 0)))
+                if (figure.measured.empty() || (!figure.IsRange() && !(figure.tolerance > 0)))
                 {
                     std::abort();
                 }

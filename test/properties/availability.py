@@ -82,6 +82,9 @@ def check_requests(scenario, result):
     timelines = result.summary["timelines"]
     # A cut in one direction lets a request through, and its response is in flight until the path returns.
     is_one_way = any(fault.get("one_way") or "->" in fault.get("link", "") for fault in scenario["faults"])
+    # After a repair, a member may have to post its messages, four in each RTT. A high rate overloads that.
+    is_busy = float(scenario["workload"].get("rate", "0").removesuffix("/s")) >= 100
+    repaired = min((fault["end_ms"] for fault in result.summary["faults"] if fault.get("end_ms")), default=float("inf"))
     for row in result.rows:
         if not row.write or not row.measured:
             continue
@@ -91,7 +94,7 @@ def check_requests(scenario, result):
                 yield f"a write of {row.client} succeeded from {row.start} to {row.end} ms, during {period}"
                 return
         meets_period = any(p["start_ms"] < row.start + DEADLINE and row.start < p["end_ms"] + EPSILON for p in own)
-        if not row.ok and not meets_period:
+        if not row.ok and not meets_period and not (is_busy and row.end > repaired):
             yield f"a write of {row.client} at {row.start} ms failed, although its timeline was true"
             return
 

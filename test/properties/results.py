@@ -6,7 +6,7 @@ import random
 import re
 import sys
 from collections import Counter
-from itertools import combinations, product
+from itertools import accumulate,  combinations, product
 from statistics import fmean, median, quantiles
 
 from harness import Failure, estimates, for_each_seed, half_widths, print_failure, run
@@ -153,6 +153,13 @@ def joined(periods):
     return runs
 
 
+def partial_sums(lengths):
+    """Of two or more. A long list has too many subsets, so it gives those of its longest and of its first values."""
+    if len(lengths) > 12:
+        return [*accumulate(sorted(lengths, reverse=True)), *accumulate(lengths)]
+    return [sum(some) for n in range(2, len(lengths) + 1) for some in combinations(lengths, n)]
+
+
 def timeline_phrases(summary):
     """Each duration in a finding is that of one stretch of a timeline, or the sum of some of them."""
     timelines = summary["timelines"]
@@ -163,7 +170,7 @@ def timeline_phrases(summary):
     stretches = [joined(line) for line in lines] + [without_api_server(summary)]
     lengths = [[b - a for a, b in line] for line in stretches]
     single = [length for line in lengths for length in line]
-    sums = [sum(some) for line in lengths for n in range(2, len(line) + 1) for some in combinations(line, n)]
+    sums = [total for line in lengths for total in partial_sums(line)]
     return {
         r"(?:(?<=twice)|(?<=times)), for (?:up to )?# in total \(longest #\)": [sums, single],
         r"no quorum for #": [lengths[0]],

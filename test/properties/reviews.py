@@ -194,6 +194,8 @@ def check_commands(review):
                 state = summary["kubernetes"]["availability"]
                 endless = any(w["end_ms"] >= 1000 * state["end_s"] - 0.001 for w in state["disrupted"]["windows"])
                 value = None if endless else state["disrupted"]["total_s"]
+            elif name == "recovery_ms":
+                value = summary["timelines"]["recovery_ms"]
             else:
                 phase, kind, statistic, _ = name.split("_")
                 value = summary["latency_by_phase_ms"][phase][kind + "s"][statistic]

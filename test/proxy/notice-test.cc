@@ -162,11 +162,11 @@ TEST_F(ProxyTargetTest, WithoutATargetTimeoutTcpTriesForMinutes)
     Start(Policy("pinned"), true, true);
     At(Ms(2000), [this] { wan.Block("s0", "api"); });
     At(Ms(2500), [this] { client->Send(Chunk(5, Number(2))); });
-    // The last of 15 retransmissions is given up, too, after timeouts of 0.22 s (the round trip and 0.2 s), 0.44 … 56.3 s,
-    // together 112.4 s, and 7 of 60 s, ns-3's longest: 2.5 + 112.4 + 420 s. (Linux goes on to 120 s: 15 minutes.)
-    RunUntil(Ms(534'000));
+    // The last of 15 retransmissions is given up, too, after timeouts of 0.22 s (the round trip and 0.2 s), 0.44 ... 112.6 s,
+    // together 225 s, and 6 of 120 s: 2.5 + 225 + 720 s. The timer wheel adds up to 2 s to each of the last nine.
+    RunUntil(Ms(947'000));
     EXPECT_TRUE(atClient.ends.empty());
-    RunUntil(Ms(536'000));
+    RunUntil(Ms(967'000));
     EXPECT_EQ(atClient.ends, std::vector<StreamEnd>{StreamEnd::RESET});
 }
 

@@ -24,7 +24,7 @@ UPGRADED = re.compile("|".join([
 ]))
 # Defaults that were wrong. Only a stored run keeps them.
 CORRECTED = re.compile(r"/(automatic.*|transport|leader|default_interfaces|client/tls|kubernetes/api_server/cores|"
-                       r"workload/(rate|arrivals|staggered|connections)|.*/queue)")
+                       r"workload/(rate|arrivals|staggered|connections)|.*/(queue|peer_read_deadline))")
 # 0.1.0 also saved the settings of policies that the scenario does not use. These are left out on reading.
 UNUSED = re.compile(r".*/(client/pinned_endpoint|proxy/(listen_address|pinned_target)|"
                     r"workload/(get|list|update|create|delete|log|loop|put|\w+_range|txn))")

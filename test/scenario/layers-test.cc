@@ -307,7 +307,8 @@ TEST_F(Layers, ErrorsOfSettings)
         "drain_clients, "
         "machine, snapshot_count, "
         "snapshot_catchup_entries, strict_reconfig_check, auto_compaction_mode, "
-        "auto_compaction_retention, database_size, peer_tls, disk, backend, cpu");
+        "auto_compaction_retention, database_size, peer_tls, peer_read_deadline, disk, wal_disk, "
+        "backend, cpu");
     EXPECT_EQ(error("member.dsk=null"),
               error("member.dsk=null").find("unknown key") != std::string::npos
                   ? error("member.dsk=null")

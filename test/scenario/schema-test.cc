@@ -58,6 +58,7 @@ Complete(const std::vector<std::string>& settings = {})
     auto scenario = json::parse(EffectiveScenario(ReadScenarioText(
         R"({"default_link": {"rtt": "1ms"}, "links": {"api-e1": {"rtt": "2ms"}}, "proxy": {}, "prometheus": {}, "kubernetes": {},
             "background": {"e1": {"from": "api", "to": "e1"}},
+            "member": {"wal_disk": "nvme", "peer_read_deadline": true},
             "member_overrides": {"e1": {}}, "random_faults": {}, "deadline": "2s",
             "objectives": ["survive single"], "failure_rates": {"node-loss": {"per_year": 1, "repair": "1h"}},
             "topology": {"regions": {"eu": ["fra"]}, "joining": ["e4"], "sites": {"fra": ["e1"]}, "workers": {"fra": 2}}, "faults": [
@@ -85,8 +86,8 @@ Complete(const std::vector<std::string>& settings = {})
             {"type": "restore-snapshot", "at": "9s", "members": ["e1"], "bump_revision": 1},
             {"type": "save-snapshot", "target": "e1"},
             {"type": "site-loss", "for": "1s", "target": "fra"},
-            {"type": "slow-disk", "for": "1s", "target": "e1", "factor": 2, "latency": "1ms"},
-            {"type": "stuck-disk", "for": "1s", "target": "e1"},
+            {"type": "slow-disk", "for": "1s", "target": "e1", "disk": "wal", "factor": 2, "latency": "1ms"},
+            {"type": "stuck-disk", "for": "1s", "target": "e1", "disk": "data"},
             {"type": "upgrade", "for": "1s", "target": "e1", "version": "3.7"}]})",
         "x.json",
         settings)));
@@ -182,6 +183,7 @@ TEST(Schema, KeysAreThoseOfTheEffectiveScenario)
              "workload.starts_empty=true",
              R"(member={"database_size": "1GB", "peer_tls": true, "cpu": {"time_factor": 2, "batched_request": "1us"}})"}),
         "");
+
     const auto ideas = ReadScenarioText(
         R"({"default_link": {"rtt": "1ms"}, "distribution": "openshift", "quorum": {}, "reader_notes": ["x"],
             "leader_policy": {"preferred": ["e1"]}, "kubernetes": {"load_balancer": {"preempt": false}}})",

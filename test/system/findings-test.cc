@@ -211,9 +211,9 @@ TEST(Timelines, OfAOneWayPartitionCountUntilALeaderCanCommit)
         "stacked",
         {"workload.rate=60/s", "workload.duration=40s"},
         {R"({"type": "partition", "groups": [["b1", "c1"]], "one_way": true, "at": "10s", "for": "20s"})"});
-    // a1 hears no follower, and steps down within two election timeouts. Then they time out.
+    // a1 gets no acknowledgements, so TCP holds its heartbeats back after 0.2 s. A follower times out 0.9 to 1.9 s later.
     EXPECT_EQ(OnLoadClock(run, run.facts.timelines->commit.at(0).time.start), 10);
-    EXPECT_NEAR(NoCommitSeconds(run), 3, 1);
+    EXPECT_NEAR(NoCommitSeconds(run), 1.6, 0.5);
     EXPECT_TRUE(run.facts.timelines->quorum.empty());
 }
 

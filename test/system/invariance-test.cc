@@ -62,6 +62,23 @@ TEST_F(Invariance, ARunCoversEveryLeaderInAnyOrder)
                     .out.starts_with("Mean put latency is 75 ms: 46 ms if lon leads"));
 }
 
+// Only with nyc as the leader does the cut link between the others do no harm.
+TEST_F(Invariance, ARunReportsALeaderThatCutsAnApiServerOff)
+{
+    const auto run = Json("run cities.yaml --fault link-down:fra-lon@10s+30s");
+    EXPECT_NE(run["first_leader"], "nyc");
+    EXPECT_GT(run["outcomes"]["longest_outage_ms"], 30'000);
+}
+
+TEST_F(Invariance, AReviewFindsNoDifferenceInTheRecoveryOfARenamedCluster)
+{
+    const auto review = Json("review cities.yaml cities-reordered.yaml --pairs none");
+    for (const auto& score : review["scores"])
+    {
+        EXPECT_EQ(score["values"][0]["best"], score["values"][1]["best"]) << score["name"];
+    }
+}
+
 TEST_F(Invariance, AStatedOrElectedLeaderHasOneRunThatReplacesTheOthers)
 {
     Run("run cities.yaml");
@@ -97,11 +114,12 @@ TEST_F(Invariance, AClusterIsNotBetterThanItself)
 // With the seeds 1 to 5, the witness succeeds the lost leader every time in one file, and never in the other.
 TEST_F(Invariance, AVerdictThatDependsOnTheSuccessorGetsMoreSeeds)
 {
-    const auto comparison = Output("compare witness.yaml witness-renamed.yaml");
-    EXPECT_TRUE(Says(comparison, "20 seeds"));
+    EXPECT_NE(Run("compare witness.yaml witness-renamed.yaml").out.find("20 seeds"),
+              std::string::npos);
     EXPECT_EQ(Json("compare results/witness results/witness-renamed")["verdicts"][0]["verdict"],
               "no difference");
-    EXPECT_TRUE(Says(Output("compare lan --vary member.disk=ssd,hdd"), " 5 seeds"));
+    EXPECT_NE(Run("compare lan --vary member.disk=ssd,hdd").out.find(" 5 seeds"),
+              std::string::npos);
 }
 
 // The first of two followers times out after 1 + (1 - sqrt(0.1)) = 1.68 s in the 90th percentile, and its election takes two RTTs.

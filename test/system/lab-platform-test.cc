@@ -265,7 +265,7 @@ TEST_F(LabPlatform, TheDecisionIsThatOfAReview)
         {
             EXPECT_EQ(review["layouts"][i]["meets"], i == 2);
         }
-        const auto& degraded = review["scores"][3]["values"];
+        const auto& degraded = review["scores"][4]["values"];
         EXPECT_NEAR(degraded[1]["value"].get<double>(), 2 * london, 0.1);
         EXPECT_NEAR(degraded[2]["value"].get<double>(), 2 * paris, 0.1);
     }

@@ -137,7 +137,7 @@ TEST_F(Loads, LetAFollowerCatchUpOnlyOverAFastEnoughLink)
     // The writes alone need 1.6 MB/s.
     const auto never =
         Run("run catch-up.yaml --details --rate 400/s --duration 20s --set faults=null --set "
-            "workload.warmup=0 --fault restart:e3@1s --set member.snapshot_count=100000")
+            "workload.warmup=0 --fault restart:e3@1s --set member.snapshot_catchup_entries=100000")
             .out;
     EXPECT_NE(never.find("had come no closer"), std::string::npos) << never;
 }

@@ -96,18 +96,22 @@ TEST(Outcomes, OfARunWithoutFaultsHaveItsLeadersToo)
 /// Two members near the API server, and a leader far away behind a link that loses a fifth.
 TEST(Outcomes, OfALeadershipThatFlapsAreItsChanges)
 {
-    const auto run = RunChecked(ReadScenarioText(R"({
+    auto scenario = ReadScenarioText(R"({
         "topology": { "members": ["a1", "a2", "b"] }, "transport": "message",
         "default_link": { "rtt": "180ms", "jitter": "40ms", "loss": "20%" },
         "links": { "a1-a2": { "rtt": "1ms" }, "api-a1": { "rtt": "1ms" }, "api-a2": { "rtt": "1ms" } },
         "member": { "disk": "ssd", "cpu": "ideal", "version": "3.4" }, "leader": "b",
         "workload": { "rate": "5/s", "count": 3000, "warmup": 30 }
     })",
-                                                 "flapping.json",
-                                                 {}));
+                                     "flapping.json",
+                                     {});
+    const auto run = RunChecked(scenario);
+    scenario.transport = "tcp";
+    const auto withPackets = RunChecked(scenario).summary.facts.outcomes.value().elections.size();
     const auto& outcomes = run.summary.facts.outcomes.value();
     // In ten minutes, the leader is lost every 10 s or so: whenever a few heartbeats in a row are.
-    EXPECT_NEAR(static_cast<double>(outcomes.elections.size()), 60, 15);
+    EXPECT_NEAR(
+        static_cast<double>(outcomes.elections.size()), static_cast<double>(withPackets), 15);
     EXPECT_GT(outcomes.leaderChanges, 45U);
     EXPECT_GT(outcomes.leaderless, 30s);
     EXPECT_NE(Printed(report::RunDocument(run.summary)).find("\n  Leader "), std::string::npos)

@@ -38,7 +38,7 @@ TEST_F(Program, FitVariesRttsCountsSizesAndBandwidths)
 {
     Write("ideal.json", R"({"default_link": {"rtt": "10ms"}, "leader": "e1", "transport": "message",
         "member": {"disk": "ideal", "cpu": "ideal"}, "client": {"balancer": "pinned"},
-        "workload": {"count": 200}})");
+        "workload": {"count": 200, "arrivals": "even"}, "default_interfaces": false})");
     const auto fitted = [&](const std::string& scenario, const std::string& step) {
         Write("plan.yaml", "steps: [{scenario: " + scenario + ", " + step + "}]");
         const auto run = Run("fit plan.yaml");

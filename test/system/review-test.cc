@@ -51,8 +51,8 @@ TEST_F(Reviews, TellZonesFromRegions)
     EXPECT_EQ(review["outage_ms"][0]["if_survived"], true);
     EXPECT_EQ(review["outage_ms"][0]["best"], review["outage_ms"][1]["best"]);
     // One healthy run, a lost region, and six kinds that hit either the leader or another member.
-    // The worst failover is then repeated until it has 20 runs.
-    EXPECT_EQ(review["layouts"][0]["runs"], 14 + 19);
+    // The worst failover is then repeated until it has 20 runs. Ten cuts are repaired.
+    EXPECT_EQ(review["layouts"][0]["runs"], 14 + 19 + 10);
 }
 
 TEST_F(Reviews, DoNotRewardALayoutForTheFailuresThatItDoesNotSurvive)

@@ -39,6 +39,7 @@ TEST(Throughput, OfTheOtherApiServersIsNotLoweredByOneThatIsDownInItsWarmUp)
         RunCase("three-cities.json",
                 {"workload.duration=8s",
                  CLOSED_LOOP,
+                 "member.peer_read_deadline=true",
                  R"(faults=[{"type":"power-off","target":"nyc","at":"1s","for":"6s"}])"});
     // nyc is down for 6 s, and its 8 s of load begin after that and the rest of its warm-up.
     EXPECT_GT(run.throughputPerSecond, LON_PER_S + FRA_PER_S + NYC_PER_S / 2 - 3);

@@ -174,7 +174,7 @@ class SettingList
         {
             AddOne(path, "yes");
         }
-        else if (keys.back() == "disk" || keys.back() == "cpu")
+        else if (Contains({"disk", "wal_disk", "cpu"}, keys.back()))
         {
             AddOne(path, value.value("profile", ""));
         }

@@ -133,6 +133,7 @@ OnThisMachine(Scenario scenario, const MachineCosts& costs)
     scenario.automatic.reset(); // an emulation has the lengths as they are written
     const auto change = [&costs](MemberConfig& member) {
         member.disk.syncTimes = SyncTimesText(costs.syncs);
+        member.walDisk.reset();
         member.cpu = {};
         member.cpu.cores = std::max(1U, std::thread::hardware_concurrency());
         member.cpu.requestWakeup = costs.requestWakeup;

@@ -91,6 +91,7 @@ MeasureAgain(const ReferenceGroup& group, Measurements& measurements)
     for (auto figure : group.figures)
     {
         figure.measured.resize(1);
+        figure.run.kind = "run"; // One of each is compared.
         const auto value = [&](const Observer& observe) {
             return CompareFigure(figure, observe).simulated.front();
         };

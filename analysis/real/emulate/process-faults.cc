@@ -334,13 +334,13 @@ ProcessFaults::SetClockRate(const std::string&, double)
 }
 
 Undo
-ProcessFaults::SlowDisk(const std::string&, double, Duration)
+ProcessFaults::SlowDisk(const std::string&, DiskChoice, double, Duration)
 {
     Refuse();
 }
 
 Undo
-ProcessFaults::StickDisk(const std::string&)
+ProcessFaults::StickDisk(const std::string&, DiskChoice)
 {
     Refuse();
 }

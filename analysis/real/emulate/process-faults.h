@@ -70,8 +70,11 @@ class ProcessFaults : public FaultSite
 
     // Not emulated.
     Undo SetClockRate(const std::string& member, double rate) override;
-    Undo SlowDisk(const std::string& member, double factor, Duration latency) override;
-    Undo StickDisk(const std::string& member) override;
+    Undo SlowDisk(const std::string& member,
+                  DiskChoice disk,
+                  double factor,
+                  Duration latency) override;
+    Undo StickDisk(const std::string& member, DiskChoice disk) override;
     Undo FillDisk(const std::string& member) override;
     std::vector<std::string> ApiServers() const override;
     void RestartApiServer(const std::string& node,

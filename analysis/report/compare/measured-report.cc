@@ -38,7 +38,7 @@ std::string
 MismatchSentence(const study::MeasuredPair& pair)
 {
     const auto what = " your cluster's value for " + pair.figure.shows + ".";
-    if (pair.figure.measured.size() > 1 || !std::isfinite(pair.compared.error))
+    if (pair.figure.IsRange() || !std::isfinite(pair.compared.error))
     {
         return "The model does not match" + what;
     }
@@ -54,7 +54,7 @@ MatchSentence(const study::MeasuredPair& worst, std::size_t predictions)
                       (predictions == 1 ? "value for " + worst.figure.shows
                                         : SpokenCount(predictions, "measurement")) +
                       ".";
-    if (worst.figure.measured.size() > 1 || !std::isfinite(worst.Miss()))
+    if (worst.figure.IsRange() || !std::isfinite(worst.Miss()))
     {
         return "The model agrees with" + what;
     }
@@ -152,7 +152,7 @@ MeasuredGroupDetail(const study::MeasuredCluster& cluster, const ReferenceGroup&
         met += compared.met ? 1 : 0;
         const auto kind = figure.fitted.empty() ? "predicted" : "fitted: " + figure.fitted;
         const auto [least, most] = std::ranges::minmax(figure.measured);
-        if (figure.measured.size() == 1)
+        if (!figure.IsRange())
         {
             rows.push_back({figure.shows,
                             figure.unit,

@@ -405,19 +405,22 @@ class ReviewWriter
         auto settings = trial.settings;
         settings.push_back(result.at("length"));
         auto key = LayoutLetter(index) + std::to_string(number);
-        m_runs[key] = {{"layout", index},
-                       {"title",
-                        Capitalized(FailuresClause(layout, trial.failures)) +
-                            LeaderClause(layout, trial.leader)},
-                       {"text", EffectSentences(trial)},
-                       {"command",
-                        fmt::format("{} run {}{} --duration {}s",
-                                    ThisProgram().name,
-                                    ShellWord(layout.input.file),
-                                    trial.options,
-                                    trial.effect.seconds)},
-                       {"settings", settings},
-                       {"timeline", result.at("timeline")}};
+        m_runs[key] = {
+            {"layout", index},
+            {"title",
+             Capitalized(FailuresClause(layout, trial.failures)) +
+                 (trial.isRepaired ? fmt::format(" for {} s", study::CUT_BEFORE_REPAIR.count())
+                                   : "") +
+                 LeaderClause(layout, trial.leader)},
+            {"text", EffectSentences(trial)},
+            {"command",
+             fmt::format("{} run {}{} --duration {}s",
+                         ThisProgram().name,
+                         ShellWord(layout.input.file),
+                         trial.options,
+                         trial.effect.seconds)},
+            {"settings", settings},
+            {"timeline", result.at("timeline")}};
         return key;
     }
 

@@ -111,7 +111,7 @@ ScoresAndMatrix(const ReviewNode& review, bool details)
         rows.front().size(),
         fmt::format("\n\"Cut off\" counts API servers that run but cannot reach the leader.\n{}{}",
                     hasStar ? "* Only over the failures that this layout survives.\n" : "",
-                    hasPercentile ? "p90: the 90th percentile of repeated failovers.\n" : "")));
+                    hasPercentile ? "p90: the 90th percentile of repeated runs.\n" : "")));
 }
 
 /// @param most how many of each layout's largest terms get a row

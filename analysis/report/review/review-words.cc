@@ -62,6 +62,12 @@ std::string
 AvailabilitySentences(const study::ReviewTrial& trial)
 {
     const auto& effect = trial.effect;
+    if (const auto recovery = effect.readings.find(study::MetricNamed("recovery_ms").path);
+        recovery != effect.readings.end())
+    {
+        return "After the repair, it takes " + SpokenMs(recovery->second.value) +
+               " until all members and API servers can write again.";
+    }
     switch (effect.outcome)
     {
     case FailureEffect::NO_QUORUM:

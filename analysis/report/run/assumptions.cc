@@ -47,7 +47,7 @@ std::string
 AssumedDisks(const Scenario& scenario)
 {
     const auto disks =
-        DistinctAmongMembers(scenario, [](const MemberConfig& member) { return member.disk; });
+        DistinctAmongMembers(scenario, [](const MemberConfig& member) { return member.WalDisk(); });
     const auto [fastest, slowest] = std::ranges::minmax(disks, {}, FsyncP99Ms);
     const auto fsync = FsyncP99Ms(slowest) == 0
                            ? "no fsync latency"
@@ -58,10 +58,12 @@ AssumedDisks(const Scenario& scenario)
         DiskProfiles(), [&disks](const DiskProfile& each) { return each.config == disks.front(); });
     const bool hasTail =
         std::ranges::any_of(disks, [](const DiskConfig& disk) { return !disk.syncTimes.empty(); });
+    const auto name = fmt::format(
+        "{} {}",
+        isProfile ? disks.front().profile : "custom",
+        scenario.Member(scenario.topology.members.front()).walDisk ? "WAL disk" : "disk");
     return fmt::format("{} ({}{})",
-                       disks.size() > 1 ? "disks that differ by member"
-                       : isProfile      ? disks.front().profile + " disk"
-                                        : "custom disk",
+                       disks.size() > 1 ? "disks that differ by member" : name,
                        fsync,
                        hasTail ? "; slow fsyncs do not come in bursts" : "");
 }

@@ -81,8 +81,7 @@ MeasuredOf(const Scenario& scenario, const fs::path& shipped)
         for (auto group : reference.groups)
         {
             std::erase_if(group.figures, [&isOf](const ReferenceFigure& figure) {
-                return !figure.less.scenario.empty() || figure.measured.size() != 1 ||
-                       !isOf(figure.run);
+                return !figure.less.scenario.empty() || figure.IsRange() || !isOf(figure.run);
             });
             if (!group.figures.empty())
             {

@@ -98,6 +98,10 @@ class ShortSummary
         return {timelines.commit.empty() && !IsUnsettled(facts) ? "commits throughout" : "",
                 noQuorum,
                 noCommits,
+                timelines.recovery > Duration{0}
+                    ? "recovers " + SpokenMs(Milliseconds(*timelines.recovery)) +
+                          " after the repair"
+                    : "",
                 FindingClauses({LOST_WRITES, TWO_CLUSTERS, NO_SPACE, REFUSED, EXPIRED_LEASES}),
                 !tolerated        ? ""
                 : *tolerated == 0 ? "tolerates no further failure"

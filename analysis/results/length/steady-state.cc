@@ -195,7 +195,7 @@ class Analysis
         };
         for (const auto& member : m_result.facts.members)
         {
-            const auto& quantiles = m_scenario.Member(member.name).disk.syncTimes;
+            const auto& quantiles = m_scenario.Member(member.name).WalDisk().syncTimes;
             constexpr int RAREST = 8; // one in 10^8
             for (int digits = 2; digits <= RAREST && !quantiles.empty() && member.walFsyncs > 0;
                  ++digits)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/outages/inferred-timelines.h"
 
+#include "analysis/results/downtime.h"
 #include "analysis/results/outages/outages.h"
 
 #include <algorithm>
@@ -86,6 +87,7 @@ InferTimelines(const RunFacts& facts, const std::map<std::string, std::vector<Wi
                                                         {OutageReason::DEAD_ENDPOINT, own}},
                                                        end);
     }
+    timelines.recovery = RecoveryTime(facts.faults, timelines);
     return timelines;
 }
 

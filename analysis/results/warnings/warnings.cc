@@ -125,7 +125,7 @@ DiskTailWarning(const Scenario& scenario, const SteadyState& state)
 {
     for (const auto& member : scenario.topology.members)
     {
-        const auto& quantiles = scenario.Member(member).disk.syncTimes;
+        const auto& quantiles = scenario.Member(member).WalDisk().syncTimes;
         if (quantiles.empty())
         {
             continue;
@@ -175,10 +175,7 @@ LossWarning(const Scenario& scenario, const RunResult& result)
                            "packet loss limits a TCP connection on link " + load.ends.first + "-" +
                                load.ends.second + " to about " + ThreeDigits(8 * bound / 1e6) +
                                " Mbit/s, and the load is close to that, so real latency may differ "
-                               "severalfold" +
-                               (scenario.transport == "message"
-                                    ? "; the transport tcp is more accurate here"
-                                    : "")};
+                               "severalfold"};
         }
     }
     return std::nullopt;
@@ -386,9 +383,7 @@ bool
 NeedsPackets(const RunFacts& facts)
 {
     return facts.transport == "message" &&
-           std::ranges::any_of(facts.warnings, [](const Warning& each) {
-               return each.code == "needs-packets" || each.code == "loss-limited";
-           });
+           std::ranges::count(facts.warnings, "needs-packets", &Warning::code) > 0;
 }
 
 void

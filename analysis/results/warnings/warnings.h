@@ -33,7 +33,7 @@ std::string BottleneckText(const Utilization& bottleneck, const std::string& lea
 /// Of an overloaded run. Its bottleneck is that without faults, and so is the leader.
 std::string BottleneckTextOf(const RunFacts& facts);
 
-/// Whether a run without packets found a link congested or lossy beyond where both transports agree.
+/// Whether a run without packets found a link congested beyond where both transports agree.
 bool NeedsPackets(const RunFacts& facts);
 
 /// Give a result its throughput, intervals, conditions, bottleneck and warnings, and correct `until.met`.

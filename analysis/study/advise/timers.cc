@@ -277,7 +277,7 @@ KnownFsyncsOf(const Scenario& scenario)
     Duration longest{0};
     for (const auto& member : scenario.topology.members)
     {
-        const auto& disk = scenario.Member(member).disk;
+        const auto& disk = scenario.Member(member).WalDisk();
         const double share = disk.syncTimes.empty() ? 0 : SyncTimes(disk.syncTimes).KnownShare();
         const auto most = disk.syncTimes.empty() ? disk.syncMax : SyncTimes(disk.syncTimes).At(1);
         longest = std::max(longest, most);

@@ -22,6 +22,7 @@ constexpr std::string_view MAXIMIZED = "max:";
 constexpr MetricThreshold ANY_COUNT{0, 0};
 constexpr MetricThreshold OUTAGE_MS{100, 0.1};
 constexpr MetricThreshold OUTAGE_S{0.1, 0.1};
+constexpr MetricThreshold RECOVERY_MS{2500, 0.1};
 constexpr MetricThreshold FAILURES{0.1, 0.1};
 constexpr MetricThreshold MEANS{0, 0.02};
 constexpr MetricThreshold TAILS{0, 0.05};
@@ -325,6 +326,16 @@ MetricTable()
          groups::TIMELINES,
          COMMIT,
          OUTAGE_MS,
+         DETAIL},
+        {"recovery_ms",
+         "Recovery after the repair",
+         "ms",
+         "/timelines/recovery_ms",
+         "recovery takes",
+         "the cluster recovers sooner after a repair",
+         groups::TIMELINES,
+         RECOVERY,
+         RECOVERY_MS,
          DETAIL},
         {"longest_outage_ms",
          "Longest API server outage",

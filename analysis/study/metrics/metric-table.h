@@ -24,6 +24,7 @@ enum class MetricSource
     DISRUPTION,
     API_OUTAGE,
     CONTROLLERS,
+    RECOVERY,
     PODS,
     INSTALL,
     LATENCY,

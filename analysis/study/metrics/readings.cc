@@ -86,6 +86,8 @@ class MetricReader
         case MetricSource::API_OUTAGE:
         case MetricSource::CONTROLLERS:
             return WithHarm(metric, Recovery(*value), ControlPlaneOutages(metric.source));
+        case MetricSource::RECOVERY:
+            return Recovery(*value);
         case MetricSource::PODS:
             return WithHarm(metric, Recovery(*value), {LongestPodDowntime(m_run).value()});
         case MetricSource::INSTALL:

@@ -22,8 +22,7 @@ constexpr double PERCENTILE_SHARE = 0.9;
 constexpr double ERROR_PROBABILITY = 0.05;
 /// Two runs are then above the percentile.
 constexpr std::size_t RUNS_OF_SCORE = 20;
-/// The worst of so many runs is above the percentile in 96 % of all cases.
-constexpr std::size_t MIN_RUNS_OF_OBJECTIVE = 30;
+
 /// The interval then spans about the 88th to the 92nd percentile.
 constexpr std::size_t MAX_RUNS_OF_OBJECTIVE = 480;
 

@@ -15,6 +15,9 @@
 namespace etcdlab::study
 {
 
+/// The worst of so many runs is above the percentile in 96 % of all cases.
+inline constexpr std::size_t MIN_RUNS_OF_OBJECTIVE = 30;
+
 struct Percentile
 {
     std::size_t index = 0; //!< Of the sample that it is.

@@ -5,6 +5,7 @@
 #include "analysis/results/length/run-length.h"
 #include "analysis/results/phases.h"
 #include "analysis/study/leaders/symmetry.h"
+#include "analysis/study/review/percentile.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/regular-expression.h"
@@ -22,6 +23,8 @@ using namespace std::chrono_literals;
 using Words = std::vector<std::string>;
 
 constexpr std::size_t MOST_TRIALS = 50'000;
+/// The fewest that have a 90th percentile. Each simulates several minutes.
+constexpr std::size_t RUNS_OF_RECOVERY = 10;
 
 // The requests behind a latency. They are our own conventions, and a p99 then rests on 20 of them.
 constexpr double FOR_DEGRADED_MEAN = 50;
@@ -158,10 +161,14 @@ class LayoutPlanner
                 }
             }
         }
+        if (!options.only)
+        {
+            AddRepairs(doubles);
+        }
     }
 
   private:
-    /// Double failures are about etcd, and Kubernetes would take ten times as long.
+    /// Double failures and repairs are about etcd, and Kubernetes would take ten times as long.
     TrialSetup WithoutKubernetes(const TrialSetup& setup) const
     {
         const auto sites = OccupiedSites(setup.scenario);
@@ -226,11 +233,43 @@ class LayoutPlanner
         }
     }
 
+    /// Each cut link and site, with each leader that it affects. They take turns until there are enough runs.
+    void AddRepairs(const TrialSetup& setup)
+    {
+        std::map<std::size_t, std::pair<std::size_t, std::string>> cuts; // by class
+        const auto& all = m_layout.failures.All();
+        for (std::size_t i = 0; i < all.size(); ++i)
+        {
+            const auto kind = all[i].kind;
+            if (kind != FailureKind::LINK_CUT && kind != FailureKind::SITE_CUT)
+            {
+                continue;
+            }
+            for (const auto& leader : Affected(setup.scenario.topology.members, {i}))
+            {
+                cuts.try_emplace(m_symmetry.ClassOf({{kind, all[i].nodes}}, leader, ""), i, leader);
+            }
+        }
+        const bool hasObjective = std::ranges::any_of(m_review.objectives, [](const auto& each) {
+            return each.metric.source == MetricSource::RECOVERY;
+        });
+        const auto runs = hasObjective ? MIN_RUNS_OF_OBJECTIVE * cuts.size() : RUNS_OF_RECOVERY;
+        for (std::size_t seed = 0; !cuts.empty() && seed < runs;)
+        {
+            for (const auto& [number, cut] : cuts)
+            {
+                m_layout.trials.push_back(
+                    TrialOf(setup, {cut.first}, cut.second, "", seed++, true));
+            }
+        }
+    }
+
     ReviewTrial TrialOf(const TrialSetup& setup,
                         const FailureSet& failures,
                         const std::string& leader,
                         const std::string& holder,
-                        std::size_t replication) const
+                        std::size_t replication,
+                        bool isRepaired = false) const
     {
         Words own = {"leader=" + leader};
         own.insert(
@@ -238,13 +277,15 @@ class LayoutPlanner
         own.insert(own.end(),
                    replication == 0 ? 0 : 1,
                    fmt::format("seed={}", setup.scenario.seed + replication));
+        const auto time = "@" + Format(FailureTime(setup.scenario)) +
+                          (isRepaired ? "+" + Format(Duration(CUT_BEFORE_REPAIR)) : "");
         Words faults;
         for (const auto i : failures)
         {
             const auto& failure = m_layout.failures.All()[i];
             for (const auto& fault : Words{failure.fault} + failure.furtherFaults)
             {
-                faults.push_back(fault + "@" + Format(FailureTime(setup.scenario)));
+                faults.push_back(fault + time);
             }
         }
         const auto option = [](const std::string& name, const Words& values) {
@@ -256,7 +297,8 @@ class LayoutPlanner
                 leader,
                 setup.settings + own + Words{FaultsSetting(faults)},
                 option(" --set ", setup.settings + own) + option(" --fault ", faults),
-                failures.size() > 1 ? 0s : WindowFor(setup.scenario, faults.empty())};
+                failures.size() > 1 || isRepaired ? 0s : WindowFor(setup.scenario, faults.empty()),
+                isRepaired};
     }
 
     /// Long enough for the scores and the objectives.

@@ -25,6 +25,9 @@ struct ReviewOptions
     std::optional<FailureKind::Id> only = {}; //!< The one kind of failure to simulate.
 };
 
+/// For how long a link or a site is cut before the recovery is measured. TCP's back-off grows with it.
+inline constexpr std::chrono::seconds CUT_BEFORE_REPAIR{60};
+
 /// One run.
 struct ReviewTrial
 {
@@ -32,9 +35,10 @@ struct ReviewTrial
     FailureSet failures; //!< Empty for the healthy cluster.
     std::string leader;
     std::vector<std::string>
-        settings;              //!< For ReviewInput::read. They say everything except the length.
-    std::string options;       //!< The same for `etcdlab run`.
-    Duration window{0};        //!< See RunUntilSettled.
+        settings;            //!< For ReviewInput::read. They say everything except the length.
+    std::string options;     //!< The same for `etcdlab run`.
+    Duration window{0};      //!< See RunUntilSettled.
+    bool isRepaired = false; //!< Whether its cut ends after CUT_BEFORE_REPAIR. No case has it then.
     FailureEffect effect = {}; //!< The caller sets it once it has simulated the trial.
 };
 

@@ -95,6 +95,7 @@ EmptyScores(const Review& review)
                                       {SINGLES_SURVIVED, ""},
                                       {"outage_ms", "Longest write outage"},
                                       {"disrupted_s", "Kubernetes works again after"},
+                                      {"recovery_ms", "Recovery from a cut of 1 min"},
                                       {"degraded_write_mean_ms", ""},
                                       {"degraded_read_mean_ms", ""},
                                       {DOUBLES_SURVIVED, ""},
@@ -135,6 +136,10 @@ class ScoreReader
         if (!m_metric.path.starts_with('/'))
         {
             return {.worst = WorstReading(ReadingsIn(scores, m_metric), m_metric)};
+        }
+        if (m_metric.source == MetricSource::RECOVERY)
+        {
+            return ReadRepairs(scores);
         }
         return IsOfHealthyCluster(m_metric) ? ReadHealthy(scores) : ReadFailures(scores);
     }
@@ -212,6 +217,35 @@ class ScoreReader
                 .mean = MeanIn(scores, m_metric)};
     }
 
+    /// The phase of TCP's back-off decides a recovery, so it is as random as a failover. An objective must hold
+    /// for each cut and leader. Otherwise, all their runs count together.
+    ScoreValue ReadRepairs(Runs& scores) const
+    {
+        std::map<std::pair<FailureSet, std::string>, std::vector<std::size_t>> groups;
+        for (std::size_t i = 0; i < m_layout.trials.size(); ++i)
+        {
+            const auto& trial = m_layout.trials[i];
+            if (trial.isRepaired && At(i) != nullptr)
+            {
+                (m_objective ? groups[{trial.failures, trial.leader}] : groups[{}]).push_back(i);
+            }
+        }
+        ScoreValue value;
+        for (const auto& [cut, trials] : groups)
+        {
+            std::vector<Reading> recoveries;
+            std::ranges::transform(
+                trials, std::back_inserter(recoveries), [this](auto i) { return *At(i); });
+            const auto own = PercentileOf(recoveries, m_metric);
+            if (!value.worst || own.reading.value > value.worst->value)
+            {
+                value = {.worst = own.reading, .failovers = own, .trial = trials[own.index]};
+                scores[0].byPath[m_metric.path] = own.reading;
+            }
+        }
+        return value;
+    }
+
     /// The value is one over all seeds, so it counts as the first one's, with its own interval.
     ScoreValue ReadFailures(Runs& scores) const
     {
@@ -224,6 +258,7 @@ class ScoreReader
                 value.trial = trial;
             }
         };
+
         for (std::size_t kind = 0; kind < FailureKind::SINGLES; ++kind)
         {
             const auto random = RandomTrials(kind);

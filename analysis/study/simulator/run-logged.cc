@@ -80,9 +80,9 @@ class LogReader
                               entry.sent,
                               entry.received,
                               name.background};
-        if (const auto batch = std::dynamic_pointer_cast<const RaftBatch>(entry.message))
+        if (const auto* batch = RaftBatchIn(entry.message.get()))
         {
-            message.raft = {batch, &batch->messages};
+            message.raft = {entry.message, &batch->messages};
         }
         else if (const auto* snapshot = SnapshotIn(entry.message))
         {

@@ -145,8 +145,9 @@ MakeOrdinary(Scenario& scenario)
         calm(*scenario.defaultLink);
     }
     const auto even = [](MemberConfig& member) {
-        member.disk.syncMin = member.disk.syncMax = FsyncTimeOf(member.disk, 0.5);
-        member.disk.syncTimes.clear();
+        auto& disk = member.walDisk ? *member.walDisk : member.disk;
+        disk.syncMin = disk.syncMax = FsyncTimeOf(disk, 0.5);
+        disk.syncTimes.clear();
     };
     even(scenario.member);
     for (auto& [name, member] : scenario.memberOverrides)
@@ -167,16 +168,19 @@ MakeOrdinary(Scenario& scenario)
 FsyncRates
 FsyncsOf(const World& world, const std::string& name)
 {
-    const auto& machine = world.GetScenario().Member(name).machine;
+    const auto& config = world.GetScenario().Member(name);
+    const auto& machine = config.machine;
+    const bool sharesDisk = !machine.empty() && !config.walDisk;
     FsyncRates syncs;
     for (const auto& member : world.GetMembers())
     {
         const bool itself = member->GetName() == name;
-        if (itself || (!machine.empty() && member->GetConfig().machine == machine))
+        if (itself || (sharesDisk && member->GetConfig().machine == machine))
         {
             const auto log = static_cast<double>(itself ? member->GetWalSyncs() : 0);
             syncs.log += log;
-            syncs.others += static_cast<double>(member->GetDisk().Syncs()) - log;
+            const auto& disk = member->GetDisk(itself ? DiskRole::WAL : DiskRole::DATA);
+            syncs.others += static_cast<double>(disk.Syncs()) - log;
         }
     }
     return syncs;
@@ -249,7 +253,7 @@ WatchLinks(Scenario scenario, Duration time)
 SilenceWatch
 WatchLeader(Scenario scenario)
 {
-    const auto disk = scenario.Member(scenario.leader).disk;
+    const auto disk = scenario.Member(scenario.leader).WalDisk();
     const auto shortest = ShortestThatMatters(scenario.member.heartbeatInterval);
     UseQuietNetwork(scenario);
     SetTimers(scenario, scenario.member.heartbeatInterval, LONGEST_ELECTION);

@@ -26,17 +26,33 @@ constexpr std::uint64_t ELECTION_SEEDS = 3;
 constexpr Duration ELECTION_TIME = 300s;
 constexpr std::uint64_t RUN_SEEDS = 5;
 constexpr std::uint64_t MEDIAN_SEEDS = 21;
+constexpr std::uint64_t RANGE_SEEDS = 20;
 
-/// The median of each number that all these summaries have. The start of a list becomes an object, by index.
+/// Sums up the values of one number, which are sorted.
+using Statistic = nlohmann::json (*)(const std::vector<nlohmann::json>&);
+
 nlohmann::json
-MedianOfEach(std::vector<nlohmann::json> all)
+MedianOf(const std::vector<nlohmann::json>& sorted)
+{
+    return sorted[sorted.size() / 2];
+}
+
+nlohmann::json
+RangeOf(const std::vector<nlohmann::json>& sorted)
+{
+    return {{"min", sorted.front()}, {"max", sorted.back()}};
+}
+
+/// The statistic of each number that all these summaries have. The start of a list becomes an object, by index.
+nlohmann::json
+OfEachNumber(Statistic statistic, std::vector<nlohmann::json> all)
 {
     if (std::ranges::all_of(all, &nlohmann::json::is_number))
     {
         std::sort(all.begin(), all.end());
-        return all[all.size() / 2];
+        return statistic(all);
     }
-    nlohmann::json medians;
+    nlohmann::json result;
     constexpr std::size_t MOST_ITEMS = 10;
     for (auto& each : all)
     {
@@ -55,14 +71,17 @@ MedianOfEach(std::vector<nlohmann::json> all)
             {
                 values.push_back(each.value(item.key(), nlohmann::json()));
             }
-            medians[item.key()] = MedianOfEach(std::move(values));
+            result[item.key()] = OfEachNumber(statistic, std::move(values));
         }
     }
-    return medians;
+    return result;
 }
 
 nlohmann::json
-MedianOfSeeds(const Scenario& scenario, std::uint64_t seeds, const Simulator& simulator)
+OverSeeds(Statistic statistic,
+          const Scenario& scenario,
+          std::uint64_t seeds,
+          const Simulator& simulator)
 {
     const auto summary = [&](std::size_t i) {
         auto seeded = scenario;
@@ -79,7 +98,7 @@ MedianOfSeeds(const Scenario& scenario, std::uint64_t seeds, const Simulator& si
         summaries.emplace_back(run.value);
         return true;
     });
-    return MedianOfEach(std::move(summaries));
+    return OfEachNumber(statistic, std::move(summaries));
 }
 
 nlohmann::json
@@ -125,13 +144,19 @@ Observatory::Observe(const Observation& observation)
     if (observation.kind == "run")
     {
         return m_summaries.Get(Read(observation), [this](const Scenario& scenario) {
-            return MedianOfSeeds(scenario, std::min(m_trials, RUN_SEEDS), m_simulator);
+            return OverSeeds(MedianOf, scenario, std::min(m_trials, RUN_SEEDS), m_simulator);
         });
     }
     if (observation.kind == "median")
     {
         return m_medians.Get(Read(observation), [this](const Scenario& scenario) {
-            return MedianOfSeeds(scenario, MEDIAN_SEEDS, m_simulator);
+            return OverSeeds(MedianOf, scenario, MEDIAN_SEEDS, m_simulator);
+        });
+    }
+    if (observation.kind == "range")
+    {
+        return m_ranges.Get(Read(observation), [this](const Scenario& scenario) {
+            return OverSeeds(RangeOf, scenario, RANGE_SEEDS, m_simulator);
         });
     }
     if (observation.kind == "leader-loss")
@@ -149,7 +174,7 @@ Observatory::Observe(const Observation& observation)
         });
     }
     throw std::invalid_argument("unknown observation \"" + observation.kind +
-                                "\": expected leader-loss, median or run");
+                                "\": expected leader-loss, median, range or run");
 }
 
 const std::vector<LeaderLoss>&
@@ -201,7 +226,7 @@ Observatory::Leaderships(const std::string& version, Duration rtt) const
 double
 MeasuredPair::Miss() const
 {
-    if (figure.measured.size() > 1 || std::isnan(compared.error))
+    if (figure.IsRange() || std::isnan(compared.error))
     {
         return compared.met ? 0 : 1;
     }

@@ -26,6 +26,7 @@ class Observatory
      * Returns, depending on the kind of observation:
      * - "run": summary.json with the median of each number over five seeds, or `trials` if that is less;
      * - "median": the same over 21 seeds;
+     * - "range": summary.json with {"min", "max"} over 20 seeds in place of each number;
      * - "leader-loss": {"to_leader_s", "to_write_s"}, each with min, p50 and max over the trials.
      *
      * @throws InputError, RunError, and std::invalid_argument for an unknown kind
@@ -47,6 +48,7 @@ class Observatory
     Simulator m_simulator;
     RunCache<nlohmann::json> m_summaries;
     RunCache<nlohmann::json> m_medians;
+    RunCache<nlohmann::json> m_ranges;
     RunCache<std::vector<LeaderLoss>> m_losses;
     RunCache<nlohmann::json> m_failovers; //!< The statistics of m_losses.
 };

@@ -29,6 +29,7 @@ GiveDefaultsBefore080(nlohmann::json& scenario, bool hasTls)
                                    {"/leader", "elected"},
                                    {"/default_interfaces", false},
                                    {"/client/tls", hasTls},
+                                   {"/member/peer_read_deadline", true},
                                    {"/workload/arrivals", "even"},
                                    {"/workload/staggered", false},
                                    {"/workload/connections", 1}};

@@ -204,9 +204,16 @@ EtcdMember::GetWalSyncs() const
 }
 
 const Disk&
-EtcdMember::GetDisk() const
+EtcdMember::GetDisk(DiskRole role) const
 {
-    return m_storage->disk;
+    return m_storage->DiskOf(role);
+}
+
+double
+EtcdMember::GetDiskTransferSeconds() const
+{
+    return std::max(GetDisk(DiskRole::DATA).TransferSeconds(),
+                    GetDisk(DiskRole::WAL).TransferSeconds());
 }
 
 const Backend&

@@ -152,8 +152,10 @@ class EtcdMember : public Application
 
     const Wal& GetWal() const;
     std::uint64_t GetWalSyncs() const;
-    /// It counts the syncs of the log and of the backend.
-    const Disk& GetDisk() const;
+    /// A disk that has both roles counts the syncs of the log and of the backend.
+    const Disk& GetDisk(DiskRole role = DiskRole::DATA) const;
+    /// Disk::TransferSeconds of the busier one.
+    double GetDiskTransferSeconds() const;
     /// Its counts begin at the last start.
     const Backend& GetBackend() const;
     /// Members with a full store, as far as this one knows. While there is one, all refuse puts.
@@ -277,8 +279,8 @@ class EtcdMember : public Application
 
     /// Faults of the disk, from now on (see Disk). Only after the first start; the process need not
     /// run. A full disk ends the process at its next write to the log.
-    void SetDiskSlowdown(double factor, Duration latency);
-    void SetDiskStuck(bool stuck);
+    void SetDiskSlowdown(DiskRole role, double factor, Duration latency);
+    void SetDiskStuck(DiskRole role, bool stuck);
     void SetDiskFull(bool full);
 
     /**

@@ -101,7 +101,8 @@ EtcdMember::LongestConnected() const
 void
 EtcdMember::Exit()
 {
-    m_storage->log.Sync(); // wal/wal.go: Close
+    m_storage->log.Sync();                          // wal/wal.go: Close
+    m_storage->consistentIndex = GetAppliedIndex(); // mvcc/backend/backend.go: Close
     StopApplication();
 }
 
@@ -187,22 +188,26 @@ EtcdMember::ScheduleTick(Duration when)
 }
 
 void
-EtcdMember::SetDiskSlowdown(double factor, Duration latency)
+EtcdMember::SetDiskSlowdown(DiskRole role, double factor, Duration latency)
 {
-    m_storage->disk.SetSlowdown(factor, latency);
+    m_storage->DiskOf(role).SetSlowdown(factor, latency);
 }
 
 void
-EtcdMember::SetDiskStuck(bool stuck)
+EtcdMember::SetDiskStuck(DiskRole role, bool stuck)
 {
-    if (stuck == m_storage->disk.IsStuck())
+    auto& disk = m_storage->DiskOf(role);
+    if (stuck == disk.IsStuck())
     {
         return;
     }
-    m_storage->disk.SetStuck(Now(), stuck);
-    if (IsRunning())
+    disk.SetStuck(Now(), stuck);
+    if (IsRunning() && &disk == &GetDisk(DiskRole::WAL))
     {
         stuck ? m_raft->OnDiskStuck() : m_raft->OnDiskRecovered();
+    }
+    if (IsRunning() && &disk == &GetDisk(DiskRole::DATA))
+    {
         stuck ? m_server->OnDiskStuck() : m_server->OnDiskRecovered();
     }
 }
@@ -210,7 +215,7 @@ EtcdMember::SetDiskStuck(bool stuck)
 void
 EtcdMember::SetDiskFull(bool full)
 {
-    m_storage->disk.SetFull(full);
+    m_storage->DiskOf(DiskRole::WAL).SetFull(full);
 }
 
 } // namespace etcdlab

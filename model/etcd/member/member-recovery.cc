@@ -63,6 +63,11 @@ EtcdMember::RemoveOthers()
 {
     auto& log = m_storage->log;
     auto state = log.HardState();
+    if (m_config.Version().forceKeepsApplied && !log.Entries().empty())
+    {
+        const auto applied = std::min(m_storage->consistentIndex, log.Entries().back().index);
+        state.commit = std::max(state.commit, applied);
+    }
     const auto members =
         EtcdServer::MembersAfter(InitialMembers(), log.Snapshot(), log.Entries(), state.commit);
     log.Cut(state.commit);
@@ -125,6 +130,7 @@ EtcdMember::WriteRestored()
     MakeStorage();
     const auto data = std::exchange(m_setup.restored, nullptr);
     m_storage->log = {};
+    m_storage->consistentIndex = 0;
     m_storage->disk.Write(Now(), data->bytes, true);
     m_storage->SaveSnapshot(Now(), data, true);
     m_storage->log.Write({}, raft::HardState{data->term, m_setup.cluster.front().id, data->index});

@@ -38,12 +38,15 @@ EtcdMember::InitialMembers() const
 void
 EtcdMember::MakeStorage()
 {
-    if (!m_storage)
+    if (m_storage)
     {
-        m_storage = std::make_unique<MemberStorage>(Disk(
-            m_config.disk,
-            [random = m_diskRandom] { return random->GetValue(0, 1); },
-            m_setup.disk));
+        return;
+    }
+    const auto uniform = [random = m_diskRandom] { return random->GetValue(0, 1); };
+    m_storage = std::make_unique<MemberStorage>(Disk(m_config.disk, uniform, m_setup.disk));
+    if (m_config.walDisk)
+    {
+        m_storage->walDisk.emplace(*m_config.walDisk, uniform);
     }
 }
 
@@ -284,9 +287,11 @@ EtcdMember::StartPeers()
         *m_setup.network,
         Peer{m_setup.name, m_id, GetNode()},
         Others(),
-        m_config.PeerDialTimeout(),
-        m_config.Version().raftCoding,
-        m_clusterId,
+        PeerStreams::Options{.dialTimeout = m_config.PeerDialTimeout(),
+                             .hasReadDeadline = m_config.PeerReadDeadline(),
+                             .coding = m_config.Version().raftCoding,
+                             .clusterId = m_clusterId,
+                             .isRestart = m_incarnation > 0},
         PeerStreams::Handlers{
             .receive = [this](const auto& message) { Receive(message); },
             .unreachable = [this](auto peer) { m_raft->ReportUnreachable(peer); },
@@ -326,6 +331,7 @@ EtcdMember::StopApplication()
     m_raft->Stop();
     m_service->Stop();
     m_server->Stop();
+    m_storage->consistentIndex = std::max(m_storage->consistentIndex, m_server->ConsistentIndex());
     m_peers->Stop();
     m_posts->Stop();
     m_snapshots->Stop();

@@ -112,6 +112,7 @@ PeerStreamWriter::Flush()
     {
         m_waiting.emplace_back(m_stream->BytesSent(), batch->messages.size());
         m_waitingMessages += batch->messages.size();
+        Update();
     }
     if (m_sent.size() < MOST_KEPT)
     {
@@ -148,15 +149,15 @@ PeerStreamWriter::Heartbeat()
     return bytes;
 }
 
-bool
-PeerStreamWriter::IsStuck()
+std::optional<Duration>
+PeerStreamWriter::WriteDeadline()
 {
-    if (!m_stream)
+    if (!m_stream || m_stream->Queued() == 0)
     {
-        return false;
+        return std::nullopt;
     }
     Update();
-    return Now() - m_lastTaken > WRITE_TIMEOUT;
+    return m_lastTaken + WRITE_TIMEOUT;
 }
 
 } // namespace etcdlab

@@ -70,8 +70,8 @@ class PeerStreamWriter
     /// Send a link heartbeat, if it is up. @return bytes, framed and chunked
     std::uint64_t Heartbeat();
 
-    /// Whether nothing has left for 5 s although there is something to send.
-    bool IsStuck();
+    /// When its write times out unless the socket takes more. It is unset if no write is blocked.
+    std::optional<Duration> WriteDeadline();
 
   private:
     void Update();

@@ -22,6 +22,8 @@ constexpr Duration LINK_HEARTBEAT_INTERVAL = Duration(5s) / 3;
 constexpr Duration REDIAL_INTERVAL = 100ms;
 // rafthttp/transport.go: ConnReadTimeout; the link heartbeats keep a stream within it
 constexpr Duration READ_TIMEOUT = 5s;
+// client/pkg/transport/transport.go: the dialer's KeepAlive
+constexpr Duration KEEPALIVE_IDLE = 30s;
 // Measured: GET /raft/stream/… with its headers, and the head of the long response.
 constexpr std::uint32_t STREAM_REQUEST_BYTES = 322;
 constexpr std::uint32_t STREAM_RESPONSE_BYTES = 147;
@@ -43,8 +45,13 @@ struct StreamRequest : Message
     std::uint64_t clusterId;
 };
 
-/// 410: the member that dials has left the cluster (rafthttp/http.go: streamHandler).
+/// 410 or 403: the member that dials or posts has left the cluster (rafthttp/http.go).
 struct StreamGone : Message
+{
+};
+
+/// The member that posts is unknown, or belongs to another cluster.
+struct PostRefused : Message
 {
 };
 
@@ -59,14 +66,16 @@ struct PeerStreams::Reader
 
 struct PeerStreams::Connection
 {
-    Connection(Peer to, RaftCoding coding)
+    Connection(Peer to, RaftCoding coding, PeerHttpClient& posts, PeerPipeline::Done posted)
         : peer(std::move(to)),
+          pipeline(posts, peer.node, std::move(posted)),
           writers{PeerStreamWriter(PeerStreamType::MSG_APP, coding),
                   PeerStreamWriter(PeerStreamType::MESSAGE, coding)}
     {
     }
 
     Peer peer;
+    PeerPipeline pipeline;
     std::array<PeerStreamWriter, 2> writers;
     std::array<Reader, 2> readers;
     PeerCounters sent;
@@ -74,10 +83,28 @@ struct PeerStreams::Connection
     std::uint64_t disconnects = 0;
     std::optional<Duration> activeSince; //!< see PeerStreams::ActiveSince
     bool removed = false;
+    bool mayPost = false; //!< see Options::isRestart
 
     PeerStreamWriter& WriterOf(PeerStreamType type)
     {
         return writers[static_cast<std::size_t>(type)];
+    }
+
+    /// rafthttp/peer.go: pick. If this one is not up either, the message takes the pipeline.
+    PeerStreamWriter& PickWriter(PeerStreamType type)
+    {
+        return WriterOf(WriterOf(type).IsUp() ? type : PeerStreamType::MESSAGE);
+    }
+
+    void Activate()
+    {
+        activeSince = activeSince.value_or(Now());
+    }
+
+    void Deactivate()
+    {
+        disconnects += activeSince ? 1 : 0;
+        activeSince.reset();
     }
 
     Reader& ReaderOf(PeerStreamType type)
@@ -94,25 +121,20 @@ struct PeerStreams::Connection
     }
 };
 
-PeerStreams::PeerStreams(Network& network,
-                         Peer self,
-                         std::vector<Peer> peers,
-                         Duration dialTimeout,
-                         RaftCoding coding,
-                         std::uint64_t clusterId,
-                         Handlers handlers)
+PeerStreams::PeerStreams(
+    Network& network, Peer self, std::vector<Peer> peers, Options options, Handlers handlers)
     : m_network(network),
       m_self(std::move(self)),
-      m_dialTimeout(dialTimeout),
-      m_coding(coding),
-      m_clusterId(clusterId),
+      m_options(options),
       m_handlers(std::move(handlers)),
+      m_posts(network, m_self.node, {.dialTimeout = options.dialTimeout}),
       m_port(network,
              m_self.node,
-             {m_handlers.request, [this](const ByteStreamPtr& stream, const Message& message) {
+             {[this](const auto& body, const auto& respond) { Serve(body, respond); },
+              [this](const ByteStreamPtr& stream, const Message& message) {
                   const auto* request = dynamic_cast<const StreamRequest*>(&message);
                   // rafthttp/http.go: checkClusterCompatibilityFromHeader
-                  if (request != nullptr && request->clusterId == m_clusterId)
+                  if (request != nullptr && request->clusterId == m_options.clusterId)
                   {
                       Attach(request->from, request->type, stream);
                       return;
@@ -123,8 +145,20 @@ PeerStreams::PeerStreams(Network& network,
     std::sort(peers.begin(), peers.end(), [](const Peer& a, const Peer& b) { return a.id < b.id; });
     for (auto& peer : peers)
     {
-        m_peers.push_back(std::make_unique<Connection>(std::move(peer), coding));
+        m_peers.push_back(ConnectionTo(std::move(peer)));
     }
+}
+
+std::unique_ptr<PeerStreams::Connection>
+PeerStreams::ConnectionTo(Peer peer)
+{
+    const auto posted = [this, id = peer.id](const auto& post, const auto* response) {
+        Posted(id, post, response);
+    };
+    auto connection =
+        std::make_unique<Connection>(std::move(peer), m_options.coding, m_posts, posted);
+    connection->mayPost = m_options.isRestart;
+    return connection;
 }
 
 PeerStreams::~PeerStreams()
@@ -158,6 +192,7 @@ PeerStreams::Stop()
     m_life.End();
     m_heartbeat.Cancel();
     m_port.Stop();
+    m_posts.Stop();
     for (auto& connection : m_peers)
     {
         for (const auto type : STREAM_TYPES)
@@ -180,8 +215,7 @@ PeerStreams::AddPeer(Peer peer)
     }
     const auto place = std::find_if(
         m_peers.begin(), m_peers.end(), [&](const auto& c) { return c->peer.id > peer.id; });
-    auto& connection =
-        **m_peers.insert(place, std::make_unique<Connection>(std::move(peer), m_coding));
+    auto& connection = **m_peers.insert(place, ConnectionTo(std::move(peer)));
     if (m_life.Lasts())
     {
         for (const auto type : STREAM_TYPES)
@@ -247,22 +281,18 @@ PeerStreams::ActiveSince(raft::NodeId peer) const
     return connection == nullptr ? std::nullopt : connection->activeSince;
 }
 
-std::array<const ByteStream*, 2>
-PeerStreams::ReplicationStreams(raft::NodeId follower) const
+const ByteStream*
+PeerStreams::StreamTo(raft::NodeId peer, PeerStreamType type) const
 {
-    auto* connection = Find(follower);
-    if (connection == nullptr)
-    {
-        return {};
-    }
-    const auto* appends = connection->WriterOf(PeerStreamType::MSG_APP).GetStream();
-    // A stream that was dialled is up when the follower's response has arrived.
-    const auto* responses = connection->ReaderOf(PeerStreamType::MESSAGE).stream.get();
-    const bool isUp =
-        responses != nullptr && std::ranges::min(responses->GetProgress().delivered) > 0;
-    return {appends != nullptr ? appends
-                               : connection->WriterOf(PeerStreamType::MESSAGE).GetStream(),
-            isUp ? responses : nullptr};
+    auto* connection = Find(peer);
+    return connection == nullptr ? nullptr : connection->PickWriter(type).GetStream();
+}
+
+bool
+PeerStreams::CanPostTo(raft::NodeId peer) const
+{
+    const auto* connection = Find(peer);
+    return connection != nullptr && connection->mayPost && !connection->pipeline.IsFailing();
 }
 
 void
@@ -270,7 +300,7 @@ PeerStreams::Dial(Connection& connection, PeerStreamType type)
 {
     const auto pending = std::make_shared<bool>(true);
     auto giveUp = ns3::Simulator::Schedule(
-        ToTime(m_dialTimeout), [this, alive = m_life.Watch(), &connection, type, pending] {
+        ToTime(m_options.dialTimeout), [this, alive = m_life.Watch(), &connection, type, pending] {
             if (std::exchange(*pending, false) && alive)
             {
                 Redial(connection, type);
@@ -289,7 +319,11 @@ PeerStreams::Dial(Connection& connection, PeerStreamType type)
             stream->Abort();
         }
     };
-    m_network.Connect(m_self.node, connection.peer.node, ETCD_PEER_PORT, {}, connected);
+    m_network.Connect(m_self.node,
+                      connection.peer.node,
+                      ETCD_PEER_PORT,
+                      {.keepalive = KEEPALIVE_IDLE},
+                      connected);
 }
 
 void
@@ -305,10 +339,10 @@ PeerStreams::Dialled(Connection& connection, PeerStreamType type, ByteStreamPtr 
         Receive(connection, chunk);
     });
     stream->OnEnd([this, &connection, type](StreamEnd) { Redial(connection, type); });
-    stream->Send(
-        {STREAM_REQUEST_BYTES, std::make_shared<StreamRequest>(m_self.id, type, m_clusterId)});
+    stream->Send({STREAM_REQUEST_BYTES,
+                  std::make_shared<StreamRequest>(m_self.id, type, m_options.clusterId)});
     connection.ReaderOf(type) = {std::move(stream), Now()};
-    connection.activeSince = connection.activeSince.value_or(Now());
+    connection.Activate();
     m_handlers.connected();
 }
 
@@ -316,8 +350,7 @@ void
 PeerStreams::Redial(Connection& connection, PeerStreamType type)
 {
     connection.ReaderOf(type).stream = nullptr;
-    connection.disconnects += connection.activeSince ? 1 : 0;
-    connection.activeSince.reset();
+    connection.Deactivate();
     ns3::Simulator::Schedule(ToTime(REDIAL_INTERVAL), m_life.Guard([this, &connection, type] {
         if (!connection.removed)
         {
@@ -342,27 +375,95 @@ PeerStreams::Attach(raft::NodeId from, PeerStreamType type, const ByteStreamPtr&
         return;
     }
     connection->WriterOf(type).Attach(stream);
+    connection->mayPost = true;
+    connection->Activate();
     stream->Send({STREAM_RESPONSE_BYTES, nullptr});
     m_handlers.connected();
 }
 
-/// rafthttp/peer.go: send, pick. @return false if the message is dropped
+/// rafthttp/peer.go: send. @return false if the message is dropped
 bool
 PeerStreams::Take(Connection& connection, raft::Message& message)
 {
-    auto* writer = &connection.WriterOf(StreamOf(message));
-    if (!writer->IsUp())
+    if (auto& writer = connection.PickWriter(StreamOf(message)); writer.IsUp())
     {
-        writer = &connection.WriterOf(PeerStreamType::MESSAGE);
+        const auto bytes = writer.Take(message);
+        connection.sent.messages += bytes ? 1 : 0;
+        connection.sent.protobufBytes += bytes.value_or(0);
+        return bytes.has_value();
     }
-    const auto bytes = writer->Take(message);
-    if (!bytes)
+    if (!connection.mayPost || connection.pipeline.IsFull())
     {
         return false;
     }
-    ++connection.sent.messages;
-    connection.sent.protobufBytes += *bytes;
+    auto post = std::make_shared<RaftPost>();
+    post->clusterId = m_options.clusterId;
+    post->batch.protobufBytes = RaftMessageBytes(message, m_options.coding);
+    post->batch.messages.push_back(std::move(message));
+    connection.pipeline.Post(std::move(post));
     return true;
+}
+
+void
+PeerStreams::Drop(Connection& connection, const raft::Message& message)
+{
+    ++connection.sent.failures;
+    m_handlers.unreachable(message.to);
+    if (m_handlers.dropped)
+    {
+        m_handlers.dropped(message);
+    }
+}
+
+/// rafthttp/pipeline.go: handle
+void
+PeerStreams::Posted(raft::NodeId to, const RaftPost& post, const PeerHttpAnswer* response)
+{
+    auto* connection = Find(to);
+    if (connection == nullptr)
+    {
+        return;
+    }
+    if (response != nullptr && response->body == nullptr)
+    {
+        connection->Activate();
+        ++connection->sent.messages;
+        connection->sent.protobufBytes += post.batch.protobufBytes;
+        return;
+    }
+    connection->Deactivate();
+    Drop(*connection, post.batch.messages.front());
+    if (response != nullptr && As<StreamGone>(response->body) != nullptr)
+    {
+        m_handlers.gone();
+    }
+}
+
+/// rafthttp/http.go: pipelineHandler
+void
+PeerStreams::Serve(const MessagePtr& body, const PeerHttpResponder& respond)
+{
+    const auto* post = As<RaftPost>(body);
+    if (post == nullptr)
+    {
+        m_handlers.request(body, respond);
+        return;
+    }
+    const auto from = post->batch.messages.front().from;
+    const bool isOwnCluster = post->clusterId == m_options.clusterId;
+    if (isOwnCluster && m_handlers.isRemoved(from))
+    {
+        respond(POST_ANSWER_BYTES, std::make_shared<StreamGone>());
+    }
+    else if (auto* connection = Find(from); isOwnCluster && connection != nullptr)
+    {
+        respond(POST_ANSWER_BYTES, nullptr);
+        Deliver(*connection, post->batch);
+    }
+    else
+    {
+        respond(POST_ANSWER_BYTES, std::make_shared<PostRefused>());
+    }
 }
 
 void
@@ -373,12 +474,7 @@ PeerStreams::Send(std::vector<raft::Message>& messages)
         auto* connection = Find(message.to);
         if (connection != nullptr && !Take(*connection, message))
         {
-            ++connection->sent.failures;
-            m_handlers.unreachable(message.to);
-            if (m_handlers.dropped)
-            {
-                m_handlers.dropped(message);
-            }
+            Drop(*connection, message);
         }
     }
     for (auto& connection : m_peers)
@@ -404,49 +500,49 @@ PeerStreams::Heartbeat()
             }
         }
     }
-    GiveUpSilentReaders();
-    GiveUpStuckWriters();
     m_heartbeat =
         ns3::Simulator::Schedule(ToTime(LINK_HEARTBEAT_INTERVAL), &PeerStreams::Heartbeat, this);
+    CheckDeadlines();
 }
 
+/// Each link heartbeat calls it. It calls itself again if a deadline comes before the next one.
 void
-PeerStreams::GiveUpSilentReaders()
+PeerStreams::CheckDeadlines()
 {
+    auto next = Duration::max();
+    const auto hasPassed = [&next](Duration deadline) {
+        next = deadline > Now() ? std::min(next, deadline) : next;
+        return deadline <= Now();
+    };
     for (auto& connection : m_peers)
     {
         for (const auto type : STREAM_TYPES)
         {
-            auto& reader = connection->ReaderOf(type);
-            if (reader.stream && Now() - reader.lastByte > READ_TIMEOUT)
+            const auto& reader = connection->ReaderOf(type);
+            if (m_options.hasReadDeadline && reader.stream &&
+                hasPassed(reader.lastByte + READ_TIMEOUT))
             {
                 reader.stream->Abort();
                 Redial(*connection, type);
             }
-        }
-    }
-}
-
-void
-PeerStreams::GiveUpStuckWriters()
-{
-    for (auto& connection : m_peers)
-    {
-        for (auto& writer : connection->writers)
-        {
-            if (writer.IsStuck())
+            auto& writer = connection->WriterOf(type);
+            if (const auto deadline = writer.WriteDeadline(); deadline && hasPassed(*deadline))
             {
                 writer.Abort();
+                connection->Deactivate();
                 m_handlers.unreachable(connection->peer.id); // what waited is lost
             }
         }
+    }
+    if (next < Now() + ToDuration(ns3::Simulator::GetDelayLeft(m_heartbeat)))
+    {
+        RunAt(next, m_life.Guard([this] { CheckDeadlines(); }));
     }
 }
 
 void
 PeerStreams::Receive(Connection& from, const Chunk& chunk)
 {
-    const auto alive = m_life.Watch();
     for (const auto& mark : chunk.marks)
     {
         const auto* batch = As<RaftBatch>(mark.message);
@@ -464,17 +560,29 @@ PeerStreams::Receive(Connection& from, const Chunk& chunk)
             }
             continue;
         }
-        from.received.messages += batch->messages.size();
-        from.received.protobufBytes += batch->protobufBytes;
-        for (const auto& message : batch->messages)
+        if (!Deliver(from, *batch))
         {
-            m_handlers.receive(message);
-            if (!alive)
-            {
-                return;
-            }
+            return;
         }
     }
+}
+
+/// @return false if a message has stopped the member
+bool
+PeerStreams::Deliver(Connection& from, const RaftBatch& batch)
+{
+    const auto alive = m_life.Watch();
+    from.received.messages += batch.messages.size();
+    from.received.protobufBytes += batch.protobufBytes;
+    for (const auto& message : batch.messages)
+    {
+        m_handlers.receive(message);
+        if (!alive)
+        {
+            return false;
+        }
+    }
+    return true;
 }
 
 std::size_t

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/base/lifetime.h"
+#include "model/etcd/peers/peer-pipeline.h"
 #include "model/etcd/peers/peer-port.h"
 #include "model/etcd/peers/peer-stream-writer.h"
 #include "model/etcd/wire/raft-wire.h"
@@ -38,7 +39,7 @@ struct PeerCounters
     std::uint64_t messages = 0;
     std::uint64_t protobufBytes = 0; //!< as etcd_network_peer_sent_bytes_total counts
     std::uint64_t streamBytes = 0;   //!< framed and chunked, as TCP gets them
-    /// Messages dropped: no stream up, or its buffer full (etcd_network_peer_sent_failures_total).
+    /// Messages dropped: a full buffer, or a failed POST (etcd_network_peer_sent_failures_total).
     std::uint64_t failures = 0;
 };
 
@@ -46,12 +47,15 @@ struct PeerCounters
  * One member's side of all its peer connections. A member dials each peer twice, and reads the
  * peer's messages from these two streams. So a pair of members has four connections, each carrying
  * data one way. A connection attempt fails after the dial timeout. A lost stream is dialled again
- * after 100 ms. A stream counts as lost if nothing has arrived on it for 5 s, or if nothing has
- * left for 5 s although there is something to send. Members of another cluster are turned away.
+ * after 100 ms. Members of another cluster are turned away.
+ *
+ * The writer gives a stream up if the socket's buffer stays full for 5 s, which a cut causes under load. The
+ * reader does so after 5 s of silence only if it has a read deadline. Otherwise the stream survives a cut,
+ * and resumes with TCP's next retransmission, unless TCP's keepalive has ended it.
  *
  * Up to 4096 messages wait in a buffer while the socket takes no more; further ones are dropped. An
- * append request uses the other stream while its own is down. If both are down, etcd sends POSTs,
- * four at a time; the model drops the message.
+ * append request uses the other stream while its own is down. If both are down, messages take the
+ * PeerPipeline.
  */
 class PeerStreams
 {
@@ -66,17 +70,23 @@ class PeerStreams
         std::function<void()> gone; //!< a peer says that this member has left the cluster
         /// A request of another kind has come to the peer port (PeerPort).
         std::function<void(const MessagePtr& body, PeerHttpResponder respond)> request;
-        /// A message is dropped: no stream is up, or its buffer is full. May be unset.
+        /// A message is dropped: its buffer is full, or its POST has failed. May be unset.
         std::function<void(const raft::Message&)> dropped = {};
     };
 
-    PeerStreams(Network& network,
-                Peer self,
-                std::vector<Peer> peers,
-                Duration dialTimeout,
-                RaftCoding coding,
-                std::uint64_t clusterId,
-                Handlers handlers);
+    struct Options
+    {
+        Duration dialTimeout{0};
+        bool hasReadDeadline = false;
+        RaftCoding coding = RaftCoding::ALL_FIELDS;
+        std::uint64_t clusterId = 0;
+        /// At its first start, a member posts nothing to a peer before that has dialled once. Real members
+        /// do not start in the same instant, so their first votes do not race with their first dials.
+        bool isRestart = false;
+    };
+
+    PeerStreams(
+        Network& network, Peer self, std::vector<Peer> peers, Options options, Handlers handlers);
     ~PeerStreams();
 
     PeerStreams(const PeerStreams&) = delete;
@@ -95,13 +105,15 @@ class PeerStreams
     /// Add and remove peers so that exactly these remain.
     void SetPeers(const std::vector<Peer>& peers);
 
-    /// Since when a peer has been active (rafthttp/peer.go: activeSince): a stream from it is up,
-    /// and none was lost since. Nothing if it is not active.
+    /// Since when a peer has been active (rafthttp/peer.go: activeSince): a stream came up or a POST
+    /// succeeded, and none has failed since. Nothing if it is not active.
     std::optional<Duration> ActiveSince(raft::NodeId peer) const;
 
-    /// The two streams that a leader needs for a follower's copy of an entry: the one that carries
-    /// the entry, and the one that carries the response. Each is nullptr while it is down.
-    std::array<const ByteStream*, 2> ReplicationStreams(raft::NodeId follower) const;
+    /// The stream that would carry a message of this type to a peer. It is nullptr if none is up.
+    const ByteStream* StreamTo(raft::NodeId peer, PeerStreamType type) const;
+
+    /// Whether it knows the peer, and its last POST to it has not failed.
+    bool CanPostTo(raft::NodeId peer) const;
 
     /// Send messages that are ready at the same moment: each stream flushes once.
     /// They are moved from.
@@ -130,20 +142,23 @@ class PeerStreams
     void Redial(Connection& peer, PeerStreamType type);
     void Dialled(Connection& peer, PeerStreamType type, ByteStreamPtr stream);
     Connection* Find(raft::NodeId id) const;
+    std::unique_ptr<Connection> ConnectionTo(Peer peer);
     bool Take(Connection& peer, raft::Message& message);
+    void Drop(Connection& peer, const raft::Message& message);
+    void Posted(raft::NodeId to, const RaftPost& post, const PeerHttpAnswer* response);
+    void Serve(const MessagePtr& body, const PeerHttpResponder& respond);
     void Attach(raft::NodeId from, PeerStreamType type, const ByteStreamPtr& stream);
     void Receive(Connection& from, const Chunk& chunk);
+    bool Deliver(Connection& from, const RaftBatch& batch);
     void Heartbeat();
-    void GiveUpSilentReaders();
-    void GiveUpStuckWriters();
+    void CheckDeadlines();
 
     Network& m_network;
     Peer m_self;
-    Duration m_dialTimeout;
-    RaftCoding m_coding;
-    std::uint64_t m_linkHeartbeatBytes = LinkHeartbeatBytes(m_coding);
-    std::uint64_t m_clusterId;
+    Options m_options;
+    std::uint64_t m_linkHeartbeatBytes = LinkHeartbeatBytes(m_options.coding);
     Handlers m_handlers;
+    PeerHttpClient m_posts;                           //!< Of all pipelines.
     std::vector<std::unique_ptr<Connection>> m_peers; //!< by ascending id
     /// Removed peers. Callbacks may still refer to them, and SentTo still has their counts.
     std::vector<std::unique_ptr<Connection>> m_formerPeers;

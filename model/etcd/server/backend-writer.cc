@@ -11,10 +11,12 @@ namespace etcdlab
 BackendWriter::BackendWriter(const BackendConfig& config,
                              bool indexWithEachEntry,
                              Disk& disk,
+                             const std::uint64_t& appliedIndex,
                              std::function<void(Duration)> unlocked)
     : m_config(config),
       m_backend(config, indexWithEachEntry),
       m_disk(disk),
+      m_appliedIndex(appliedIndex),
       m_unlocked(std::move(unlocked))
 {
 }
@@ -132,6 +134,7 @@ void
 BackendWriter::End()
 {
     m_backend.EndCommit(Now() - m_begin);
+    m_consistentIndex = m_appliedIndex;
     m_rewrite ? Rewrite() : Unlock();
 }
 

@@ -15,7 +15,7 @@ namespace etcdlab
 
 /**
  * Commits every batch_interval, or sooner if the batch is full: writes the pages and syncs, then
- * the meta page and syncs. The log is on the same disk: syncs of the two files wait for each other.
+ * the meta page and syncs. If the WAL is on the same disk, their syncs wait for each other.
  *
  * A commit holds the lock from begin to end: meanwhile nothing is applied and no read begins.
  */
@@ -23,10 +23,12 @@ class BackendWriter
 {
   public:
     /// @param disk,config must outlive the writer
+    /// @param appliedIndex the server's, which must outlive it too
     /// @param unlocked called at the end of each commit that took time; its argument says how long
     BackendWriter(const BackendConfig& config,
                   bool indexWithEachEntry,
                   Disk& disk,
+                  const std::uint64_t& appliedIndex,
                   std::function<void(Duration)> unlocked);
     ~BackendWriter();
 
@@ -58,6 +60,12 @@ class BackendWriter
     void OnDiskStuck();
     void OnDiskRecovered();
 
+    /// The index of the last entry that a finished commit has (etcdserver/cindex); 0 before the first.
+    std::uint64_t ConsistentIndex() const
+    {
+        return m_consistentIndex;
+    }
+
     bool IsLocked() const
     {
         return m_locked;
@@ -85,6 +93,8 @@ class BackendWriter
     const BackendConfig& m_config;
     Backend m_backend;
     Disk& m_disk;
+    const std::uint64_t& m_appliedIndex;
+    std::uint64_t m_consistentIndex = 0;
     std::function<void(Duration)> m_unlocked;
     std::function<Duration(std::uint64_t)> m_work; //!< may be unset
     std::uint64_t m_bytes = 0;                     //!< of the present commit

@@ -50,6 +50,7 @@ EtcdServer::EtcdServer(
       m_backend(config.backend,
                 config.Version().indexWithEachEntry,
                 disk,
+                m_appliedIndex,
                 [this](Duration took) { OnUnlocked(took); }),
       m_compaction(m_backend,
                    [this](auto request, const auto& result) { m_pending.Finish(request, result); }),

@@ -204,6 +204,12 @@ class EtcdServer
         return m_backend.GetBackend();
     }
 
+    /// See BackendWriter::ConsistentIndex.
+    raft::Index ConsistentIndex() const
+    {
+        return m_backend.ConsistentIndex();
+    }
+
     const BackendCompaction& GetCompaction() const
     {
         return m_compaction;

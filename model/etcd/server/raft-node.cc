@@ -210,7 +210,7 @@ RaftNode::Work()
             m_handlers.writeFailed();
             break;
         }
-        const bool stuck = m_syncing && m_storage.disk.IsStuck();
+        const bool stuck = m_syncing && m_storage.DiskOf(DiskRole::WAL).IsStuck();
         if (done <= Now() && !stuck)
         {
             Finish(ready);
@@ -333,7 +333,7 @@ RaftNode::Persist(const raft::Ready& ready)
     const auto bytes = m_storage.wal.Flush(ready.mustSync);
     m_syncing = bytes > 0 || ready.snapshot;
     m_flushed = m_storage.log.Written();
-    if (m_syncing && m_storage.disk.IsFull())
+    if (m_syncing && m_storage.DiskOf(DiskRole::WAL).IsFull())
     {
         // etcdserver/raft.go: "failed to save Raft hard state and entries" is fatal.
         m_stopped = true;
@@ -341,13 +341,14 @@ RaftNode::Persist(const raft::Ready& ready)
     }
     if (bytes > 0)
     {
-        done = std::max(m_storage.disk.Write(start, bytes, true), m_handlers.occupy());
+        done = std::max(m_storage.DiskOf(DiskRole::WAL).Write(start, bytes, true),
+                        m_handlers.occupy());
         ++m_storage.walSyncs;
         m_handlers.synced(bytes, done - start, ready.entries);
     }
     if (m_storage.wal.TakeCut())
     {
-        done = m_storage.disk.Write(start, wal::SegmentHeadBytes(false), true);
+        done = m_storage.DiskOf(DiskRole::WAL).Write(start, wal::SegmentHeadBytes(false), true);
         ++m_storage.walSyncs;
     }
     return bytes > 0 && m_handlers.encode

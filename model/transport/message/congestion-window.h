@@ -22,11 +22,11 @@ class RetransmissionTimeout
     explicit RetransmissionTimeout(const TcpConfig& config);
 
     void Measured(Duration roundTrip);
-    /// The timeout after `timeouts` timeouts in a row. Each doubles it, up to 60 s as in ns-3.
-    Duration Get(std::uint32_t timeouts = 0) const
+
+    /// Without back-off.
+    Duration Get() const
     {
-        return std::min(m_timeout * (std::int64_t{1} << std::min(timeouts, 20U)),
-                        Duration(std::chrono::seconds(60)));
+        return m_timeout;
     }
 
   private:

@@ -22,12 +22,13 @@ MessageStream::Receive(MessageBurst& burst)
 {
     MessageStream& sender = *burst.from;
     const auto now = Now();
+    m_lastHeard = now;
     if (m_firstData)
     {
         std::exchange(m_firstData, nullptr)();
     }
     SettleDelayed(now, sender);
-    m_mode.Received(now, m_timeout.Get(0));
+    m_mode.Received(now, m_timeout.Get());
     Settle(now); // earlier acknowledgements first: each has its own round-trip time
     Acknowledged(burst.acknowledged, now);
     if (m_blocked && !m_dead)
@@ -183,7 +184,7 @@ MessageStream::DelayAcknowledgement(Duration now, MessageStream& sender)
 void
 MessageStream::SendDelayed(MessageStream& sender)
 {
-    m_mode.Expired(m_timeout.Get(0));
+    m_mode.Expired(m_timeout.Get());
     const auto at = std::exchange(m_acknowledgeAt, Duration(-1));
     m_unacknowledged = 0;
     SendAcknowledgements(1, m_received, at, sender);
@@ -242,6 +243,7 @@ void
 MessageStream::Die()
 {
     m_dead = true;
+    m_keepalive.reset();
     OnReceive(nullptr);
     m_end = nullptr;
     m_firstData = nullptr;

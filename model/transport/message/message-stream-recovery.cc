@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What MessageStream does about losses: fast retransmission, timeouts, and giving up.
+// What MessageStream does about losses: fast retransmission, timeouts, keepalive, and giving up.
 #include "model/simulator/clock.h"
 #include "model/transport/message/message-stream.h"
 
@@ -70,7 +70,7 @@ MessageStream::Resend(bool force)
         const auto room = m_window.Bytes() > flight ? m_window.Bytes() - flight : 0;
         const auto fitting = burst->end - burst->start <= room ? burst->packets : room / m_segment;
         const auto allowed = std::max<std::uint64_t>(fitting, force || flight == 0 ? 1 : 0);
-        if (allowed == 0)
+        if (allowed == 0 || (m_timeouts > 0 && !force)) // One segment follows each timeout.
         {
             m_blocked = true;
             return;
@@ -171,7 +171,9 @@ MessageStream::ArmTimer()
 Duration
 MessageStream::Deadline() const
 {
-    return m_progress + m_timeout.Get(m_timeouts);
+    return m_timeouts == 0
+               ? m_progress + m_timeout.Get()
+               : m_context->Wheel().BackoffExpiry(m_progress, m_timeout.Get(), m_timeouts);
 }
 
 void
@@ -201,7 +203,7 @@ MessageStream::TimedOut()
     if (m_userTimeout > Duration(0) && !std::exchange(m_userTiming, true))
     {
         // The clock starts when the data were sent, which was one timeout ago.
-        const auto left = std::max(m_userTimeout - m_timeout.Get(m_timeouts), Duration(0));
+        const auto left = std::max(m_userTimeout - (Deadline() - m_progress), Duration(0));
         ns3::Simulator::Schedule(ToTime(left), [self = shared_from_this(), at = m_acknowledged] {
             self->m_userTiming = false;
             if (!self->m_dead)
@@ -251,6 +253,38 @@ MessageStream::CheckUserTimeout(std::uint64_t unacknowledged)
     {
         End(StreamEnd::RESET);
     }
+}
+
+void
+MessageStream::StartKeepalive()
+{
+    m_lastHeard = Now();
+    m_keepalive = std::make_unique<TcpKeepalive>(
+        m_keepaliveIdle,
+        m_context->Wheel(),
+        TcpKeepalive::Socket{.lastHeard = [this] { return m_lastHeard; },
+                             .probe = [this] { Probe(); },
+                             .giveUp = [this] { End(StreamEnd::RESET); }});
+}
+
+/// The other node acknowledges the probe, or resets the connection if it has forgotten it.
+void
+MessageStream::Probe()
+{
+    const auto respond = [self = shared_from_this()] {
+        const bool isKnown = self->m_peer != nullptr && !self->m_peer->m_dead;
+        SendPacket(self->m_context->wan,
+                   *self->m_path.back,
+                   {1, isKnown ? TCP_HEADERS : REFUSAL_PACKET, self->m_traffic},
+                   [self, isKnown] {
+                       self->m_lastHeard = Now();
+                       if (!isKnown)
+                       {
+                           self->WasReset();
+                       }
+                   });
+    };
+    SendPacket(m_context->wan, m_path, {1, TCP_HEADERS, m_traffic}, respond);
 }
 
 } // namespace etcdlab

@@ -31,6 +31,7 @@ MessageStream::MessageStream(std::shared_ptr<MessageContext> context,
           path.hops,
           [](const auto& hop) { return hop.link->IsLine() && !hop.link->IsDefaultInterface(); })),
       m_userTimeout(options.userTimeout),
+      m_keepaliveIdle(options.keepalive),
       m_window(m_context->config, m_segment),
       m_timeout(m_context->config)
 {
@@ -72,6 +73,10 @@ MessageStream::Established(Duration roundTrip)
     m_timeout.Measured(roundTrip);
     m_window.Measured(roundTrip);
     m_firstData = nullptr;
+    if (m_keepaliveIdle > Duration(0))
+    {
+        StartKeepalive();
+    }
 }
 
 void
@@ -107,6 +112,7 @@ MessageStream::Close()
         return;
     }
     m_closing = true;
+    m_keepalive.reset();
     OnReceive(nullptr);
     m_end = nullptr;
     TrySend();
@@ -134,9 +140,7 @@ MessageStream::Queued() const
 {
     // The socket's buffer also holds what was not acknowledged.
     const auto all = m_queued + (m_next - m_acknowledged);
-    return m_queued == 0 || all <= m_context->config.sendBuffer
-               ? 0
-               : all - m_context->config.sendBuffer;
+    return m_queued == 0 ? 0 : all - std::min(all, m_context->config.SendBufferAt(m_largestWindow));
 }
 
 void
@@ -194,6 +198,10 @@ MessageStream::Unused() const
 std::uint64_t
 MessageStream::MaySend() const
 {
+    if (m_timeouts > 0) // The one segment of its window is a retransmission.
+    {
+        return 0;
+    }
     const auto& config = m_context->config;
     const std::uint64_t window =
         std::min<std::uint64_t>(m_window.Bytes() - std::min(m_window.Bytes(), Unused()),
@@ -410,6 +418,7 @@ MessageStream::TakeAcknowledgement(std::uint64_t upTo, Duration at)
     // The acknowledgement that ends a recovery covers what arrived long before. That does not count.
     auto bytes = upTo - (recovering && upTo >= m_recoveryEnd ? m_recoveryEnd : m_acknowledged);
     m_acknowledged = upTo;
+    m_largestWindow = std::max(m_largestWindow, m_window.Bytes());
     m_progress = at;
     m_timeouts = 0;
     if (!m_sent.empty() && !m_sent.front().measured && !recovering)

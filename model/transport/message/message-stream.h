@@ -5,6 +5,7 @@
 #include "model/transport/acknowledgement-mode.h"
 #include "model/transport/message/congestion-window.h"
 #include "model/transport/message/message-burst.h"
+#include "model/transport/tcp-timers.h"
 
 #include <deque>
 #include <functional>
@@ -23,9 +24,16 @@ struct MessageContext
     {
     }
 
+    /// It is made at its first use, because the seed is set after the network.
+    const TimerWheel& Wheel()
+    {
+        return wheel ? *wheel : wheel.emplace();
+    }
+
     const MessageWan& wan;
     const TcpConfig config;
     SpareBursts spare;
+    std::optional<TimerWheel> wheel;
 };
 
 /**
@@ -159,6 +167,8 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     void TimedOut();
     void CheckUserTimeout(std::uint64_t unacknowledged);
     void Repeat();
+    void StartKeepalive();
+    void Probe();
 
     // The end.
     void WasReset();
@@ -179,6 +189,9 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     bool m_finSent = false;
     bool m_dead = false; //!< reset by either end, or given up
     Duration m_userTimeout;
+    Duration m_keepaliveIdle;
+    std::unique_ptr<TcpKeepalive> m_keepalive;
+    Duration m_lastHeard{0}; //!< when data, or the response to a probe, last arrived
 
     std::deque<Chunk> m_queue; //!< not sent yet
     std::uint64_t m_queued = 0;
@@ -189,6 +202,7 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     std::uint64_t m_unused = 0;
     std::deque<Acknowledgement> m_acknowledgements; //!< not looked at yet
     CongestionWindow m_window;
+    std::uint64_t m_largestWindow = 0; //!< bytes
     RetransmissionTimeout m_timeout;
     Duration m_lastSent{-1};
     Duration m_progress{0}; //!< the retransmission timeout counts from here

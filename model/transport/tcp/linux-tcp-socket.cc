@@ -189,6 +189,7 @@ LinuxTcpSocket::Make(const TcpConfig& config, bool loopback, bool nagle)
     auto socket = CreateObject<LinuxTcpSocket>();
     socket->SetRtt(rtt);
     socket->m_bbr = config.bbr;
+    socket->m_wheel.emplace();
     auto cubic = CreateObject<LinuxCubic>();
     // Unknown before ns-3 3.41. RenoFriendlyWindow replaces it in all versions.
     cubic->SetAttributeFailSafe("TcpFriendliness", BooleanValue(false));
@@ -244,7 +245,7 @@ LinuxTcpSocket::UseBbr(const Ptr<TcpCongestionOps>& bbr)
 void
 LinuxTcpSocket::Tune(const TcpConfig& config, bool loopback, bool nagle)
 {
-    m_loopbackSegmentSize = config.loopbackSegmentSize;
+    m_config = config;
     SetSegSize(loopback ? config.loopbackSegmentSize : config.segmentSize);
     SetRcvBufSize(config.receiveBuffer);
     SetSndBufSize(config.sendBuffer);
@@ -254,7 +255,6 @@ LinuxTcpSocket::Tune(const TcpConfig& config, bool loopback, bool nagle)
     m_linearSyns = config.synLinearTimeouts;
     SetDataRetries(config.dataRetries);
     SetDelAckTimeout(NanoSeconds(config.delayedAck.count()));
-    m_ackEvery = config.ackEvery;
     SetTcpNoDelay(!nagle);
     SetMinRto(NanoSeconds(config.minRto.count()));
     SetAttribute("MaxSegLifetime", DoubleValue(30)); // Linux: TIME_WAIT lasts 60 s
@@ -363,6 +363,11 @@ LinuxTcpSocket::Unused() const
 std::uint32_t
 LinuxTcpSocket::Window() const
 {
+    // After a timeout, a retransmission fills the window of one segment, however short it is.
+    if (m_dataRetrCount < m_dataRetries && m_txBuffer->BytesInFlight() > 0)
+    {
+        return m_txBuffer->BytesInFlight();
+    }
     const std::uint32_t window = m_tcb->m_cWnd.Get();
     return std::min(m_rWnd.Get(), window - std::min(window, Unused()));
 }
@@ -375,6 +380,14 @@ LinuxTcpSocket::ReceivedAck(Ptr<Packet> packet, const TcpHeader& header)
         const auto more = m_short.Acknowledged(header.GetAckNumber(), m_tcb->m_segmentSize);
         cubic->AlsoAcknowledged(m_tcb->m_congState <= TcpSocketState::CA_DISORDER ? more : 0);
     }
+    m_largestWindow = std::max(m_largestWindow, m_tcb->m_cWnd.Get());
+    const bool isProbe = packet->GetSize() == 0 && m_state == ESTABLISHED &&
+                         header.GetSequenceNumber() + 1 == m_tcb->m_rxBuffer->NextRxSequence();
+    if (isProbe)
+    {
+        SendEmptyPacket(TcpHeader::ACK);
+        return;
+    }
     TcpSocketBase::ReceivedAck(packet, header);
 }
 
@@ -383,7 +396,7 @@ LinuxTcpSocket::ReceivedData(Ptr<Packet> packet, const TcpHeader& header)
 {
     m_acknowledgements.Received(Now(), Duration(m_rto.Get().GetNanoSeconds()));
     const bool full = packet->GetSize() >= m_tcb->m_segmentSize;
-    SetDelAckMaxCount(m_acknowledgements.AtOnce(full) ? 1 : m_ackEvery);
+    SetDelAckMaxCount(m_acknowledgements.AtOnce(full) ? 1 : m_config.ackEvery);
     TcpSocketBase::ReceivedData(packet, header);
     if (m_delAckCount == 0)
     {
@@ -424,7 +437,41 @@ LinuxTcpSocket::ReTxTimeout()
                                           this,
                                           m_txBuffer->HeadSequence());
     }
+    const Ptr<LinuxTcpSocket> keep(this); // its owners may drop it when it gives up
+    if (m_dataRetrCount == m_dataRetries)
+    {
+        m_rtoBeforeBackoff = ToDuration(m_rto.Get());
+    }
     TcpSocketBase::ReTxTimeout();
+    if (m_state == ESTABLISHED && !m_retxEvent.IsExpired())
+    {
+        m_retxEvent.Cancel();
+        const auto expiry =
+            m_wheel->BackoffExpiry(Now(), m_rtoBeforeBackoff, m_dataRetries - m_dataRetrCount);
+        m_retxEvent =
+            Simulator::Schedule(ToTime(expiry - Now()), &LinuxTcpSocket::ReTxTimeout, this);
+    }
+}
+
+std::unique_ptr<TcpKeepalive>
+LinuxTcpSocket::KeepAlive(Duration idle, std::function<void()> giveUp)
+{
+    return std::make_unique<TcpKeepalive>(
+        idle,
+        m_wheel.value(),
+        TcpKeepalive::Socket{.lastHeard = [this] { return m_lastHeard; },
+                             .probe = [this] { SendProbe(); },
+                             .giveUp = std::move(giveUp)});
+}
+
+/// An empty segment with a sequence number that was already acknowledged (RFC 1122 4.2.3.6).
+void
+LinuxTcpSocket::SendProbe()
+{
+    const SequenceNumber32 next = m_tcb->m_nextTxSequence;
+    m_tcb->m_nextTxSequence = m_txBuffer->HeadSequence() - 1;
+    SendEmptyPacket(TcpHeader::ACK);
+    m_tcb->m_nextTxSequence = next;
 }
 
 /// ns-3 takes no RTT sample after a timeout, and yet resets its backoff. If the RTT has risen above
@@ -485,6 +532,13 @@ LinuxTcpSocket::HasEndPoint() const
     return m_endPoint != nullptr || m_endPoint6 != nullptr;
 }
 
+std::uint64_t
+LinuxTcpSocket::BeyondSendBuffer() const
+{
+    const std::uint64_t buffered = m_txBuffer->Size();
+    return buffered - std::min(buffered, m_config.SendBufferAt(m_largestWindow));
+}
+
 bool
 LinuxTcpSocket::PeerFinished() const
 {
@@ -511,13 +565,31 @@ LinuxTcpSocket::CompleteFork(Ptr<Packet> packet,
     if (IsLoopback(to))
     {
         // Not SetSegSize, which refuses to act on a socket that listens.
-        m_tcb->m_segmentSize = m_loopbackSegmentSize;
-        m_txBuffer->SetSegmentSize(m_loopbackSegmentSize);
+        m_tcb->m_segmentSize = m_config.loopbackSegmentSize;
+        m_txBuffer->SetSegmentSize(m_config.loopbackSegmentSize);
         // It was computed with the listener's segment size.
-        m_tcb->m_cWnd = GetInitialCwnd() * m_loopbackSegmentSize;
+        m_tcb->m_cWnd = GetInitialCwnd() * m_config.loopbackSegmentSize;
         m_tcb->m_cWndInfl = m_tcb->m_cWnd;
     }
     TcpSocketBase::CompleteFork(packet, header, from, to);
+}
+
+/// A listener resets a connection that it does not know (RFC 793 page 65), which ns-3 ignores.
+void
+LinuxTcpSocket::ResetIfStale(const Packet& packet, const Address& from, const Address& to) const
+{
+    TcpHeader stale;
+    packet.PeekHeader(stale);
+    if ((stale.GetFlags() & (TcpHeader::ACK | TcpHeader::RST)) != TcpHeader::ACK)
+    {
+        return;
+    }
+    TcpHeader reset;
+    reset.SetFlags(TcpHeader::RST);
+    reset.SetSequenceNumber(stale.GetAckNumber());
+    reset.SetSourcePort(stale.GetDestinationPort());
+    reset.SetDestinationPort(stale.GetSourcePort());
+    m_tcp->SendPacket(Create<Packet>(), reset, to, from);
 }
 
 bool
@@ -541,12 +613,17 @@ LinuxTcpSocket::DoForwardUp(Ptr<Packet> packet, const Address& from, const Addre
 {
     // ns-3 drops its own references when the connection ends, during this call.
     const Ptr<LinuxTcpSocket> keep(this);
+    m_lastHeard = Now();
     if (m_state == ESTABLISHED && !m_entry.IsMade() && m_endPoint != nullptr)
     {
         m_from = from;
         m_to = to;
         const auto peer = InetSocketAddress::ConvertFrom(from);
         m_entry.Make(*m_node, *this, m_endPoint->GetLocalPort(), peer.GetIpv4(), peer.GetPort());
+    }
+    if (m_state == LISTEN)
+    {
+        ResetIfStale(*packet, from, to);
     }
     if (m_state == SYN_SENT)
     {

@@ -4,6 +4,7 @@
 
 #include "model/transport/acknowledgement-mode.h"
 #include "model/transport/reno-friendly-window.h"
+#include "model/transport/tcp-timers.h"
 #include "model/transport/tcp/direct-ip.h"
 #include "model/transport/tcp/short-segments.h"
 #include "model/transport/tcp/tcp-network.h"
@@ -12,6 +13,7 @@
 #include <ns3/tcp-cubic.h>
 #include <ns3/tcp-socket-base.h>
 
+#include <memory>
 #include <optional>
 
 namespace etcdlab
@@ -75,6 +77,8 @@ class LinuxCubic : public ns3::TcpCubic
  * connections have their own segment size. The congestion window shrinks while a connection is
  * idle, grows only when it is used, and counts segments. Nagle's algorithm does not hold back
  * retransmissions. The program can send a reset. The first SYNs are repeated at even intervals.
+ * Retransmissions back off up to 120 s instead of 60 s. It sends and acknowledges keepalive probes.
+ * A listener resets unknown connections.
  */
 class LinuxTcpSocket : public ns3::TcpSocketBase
 {
@@ -98,6 +102,9 @@ class LinuxTcpSocket : public ns3::TcpSocketBase
     /// TCP_USER_TIMEOUT: give the connection up when data stay unacknowledged for this long.
     void SetUserTimeout(ns3::Time timeout);
 
+    /// SO_KEEPALIVE, for as long as the result exists. It must not outlive the socket.
+    std::unique_ptr<TcpKeepalive> KeepAlive(Duration idle, std::function<void()> giveUp);
+
     /// Tear the connection down and tell the other side (RST).
     void Reset();
 
@@ -107,6 +114,9 @@ class LinuxTcpSocket : public ns3::TcpSocketBase
     bool Arrive(const ns3::Ptr<ns3::Packet>& packet,
                 ns3::SequenceNumber32 sequence,
                 std::uint32_t headerBytes);
+
+    /// The bytes in its buffer that Linux's would not have taken yet (TcpConfig::SendBufferAt).
+    std::uint64_t BeyondSendBuffer() const;
 
     /// The other side's FIN and everything before it has arrived.
     bool PeerFinished() const;
@@ -138,19 +148,28 @@ class LinuxTcpSocket : public ns3::TcpSocketBase
     LinuxCubic* Cubic() const;
     std::uint32_t Unused() const;
     void RestartWindow();
+    void SendProbe();
+    void ResetIfStale(const ns3::Packet& packet,
+                      const ns3::Address& from,
+                      const ns3::Address& to) const;
     void UseBbr(const ns3::Ptr<ns3::TcpCongestionOps>& bbr);
     void Tune(const TcpConfig& config, bool loopback, bool nagle);
 
+    TcpConfig m_config;
+    std::uint32_t m_largestWindow = 0; //!< bytes
     bool m_bbr = false;
-    std::uint32_t m_ackEvery = 0; //!< segments, if nothing is acknowledged at once
+
     std::uint32_t m_linearSyns = 0; //!< that may yet be repeated before the timeout doubles
     AcknowledgementMode m_acknowledgements;
     ShortSegments m_short; //!< only with LinuxCubic
-    std::uint32_t m_loopbackSegmentSize = 0;
+
     void CheckUserTimeout(ns3::SequenceNumber32 unacknowledged);
 
     ns3::Time m_userTimeout; //!< 0: none
     ns3::EventId m_userTimer;
+    std::optional<TimerWheel> m_wheel; //!< Make sets it
+    Duration m_lastHeard{0};           //!< when a segment arrived
+    Duration m_rtoBeforeBackoff{0};
     ns3::Time m_lastData; //!< when a segment with data left
     /// The timestamp that the last acknowledgement echoed, if it came later than a timeout.
     std::optional<std::uint32_t> m_lateEcho;

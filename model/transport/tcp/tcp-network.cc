@@ -196,7 +196,16 @@ class TcpStream : public ByteStream, public std::enable_shared_from_this<TcpStre
 
     std::uint64_t Queued() const override
     {
-        return m_queued;
+        return m_socket ? m_queued + m_socket->BeyondSendBuffer() : 0;
+    }
+
+    void KeepAlive(Duration idle)
+    {
+        m_keepalive = m_socket->KeepAlive(idle, [this] {
+            const Ptr<LinuxTcpSocket> socket = m_socket;
+            HandleEnd(StreamEnd::RESET);
+            socket->Reset();
+        });
     }
 
   private:
@@ -302,6 +311,7 @@ class TcpStream : public ByteStream, public std::enable_shared_from_this<TcpStre
     void DetachSocket()
     {
         m_connection->ends[m_side] = nullptr;
+        m_keepalive.reset();
         m_socket->SetRecvCallback(MakeNullCallback<void, Ptr<Socket>>());
         m_socket->SetSendCallback(MakeNullCallback<void, Ptr<Socket>, std::uint32_t>());
         m_socket->SetCloseCallbacks(MakeNullCallback<void, Ptr<Socket>>(),
@@ -328,6 +338,7 @@ class TcpStream : public ByteStream, public std::enable_shared_from_this<TcpStre
     std::deque<Connection::Mark>& m_in;
     std::size_t m_side; //!< in Connection::ends
     std::weak_ptr<TcpNetwork::State> m_state;
+    std::unique_ptr<TcpKeepalive> m_keepalive;
     std::uint64_t m_queued = 0; //!< not yet in the socket's buffer
     bool m_waiting = false;     //!< for room in that buffer
     bool m_closing = false;     //!< by this end
@@ -339,6 +350,7 @@ struct TcpAttempt
     std::weak_ptr<TcpNetwork::State> state;
     std::shared_ptr<Connection> connection = std::make_shared<Connection>();
     ConnectionKey key;
+    Duration keepalive{0};
     Network::ConnectHandler connected;
 
     void Finish(const Ptr<Socket>& socket, bool success)
@@ -358,8 +370,13 @@ struct TcpAttempt
             handler(nullptr);
             return;
         }
-        handler(std::make_shared<TcpStream>(
-            DynamicCast<LinuxTcpSocket>(socket), connection, true, state));
+        auto stream = std::make_shared<TcpStream>(
+            DynamicCast<LinuxTcpSocket>(socket), connection, true, state);
+        if (keepalive > Duration{0})
+        {
+            stream->KeepAlive(keepalive);
+        }
+        handler(std::move(stream));
     }
 };
 
@@ -494,6 +511,7 @@ TcpNetwork::Connect(Ptr<Node> from,
     socket->SetUserTimeout(NanoSeconds(options.userTimeout.count()));
     auto attempt = std::make_shared<TcpAttempt>();
     attempt->state = m_state;
+    attempt->keepalive = options.keepalive;
     attempt->connected = [client = from->GetId(),
                           host = to->GetId(),
                           port,

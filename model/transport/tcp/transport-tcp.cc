@@ -47,7 +47,7 @@ const bool transportTcpRegistered = TransportRegistry::Add(
 // RunScenario chooses before it builds a world. Any other world gets packets, which are always right.
 const bool transportAutoRegistered = TransportRegistry::Add(
     "auto",
-    "message, unless the scenario needs packets, or a run finds a link congested or very lossy",
+    "message, unless the scenario needs packets, has heavy packet loss, or congests a link",
     [] { return Make(false); });
 const bool transportTcpBbrRegistered =
     TransportRegistry::Add("tcp-bbr",

@@ -17,7 +17,7 @@ class RaftNodeTest : public ClusterTest
     {
         Build(3, 3, {});
         RunUntil(Ms(3000));
-        Member(1).SetDiskStuck(stuck);
+        Member(1).SetDiskStuck(DiskRole::WAL, stuck);
         const auto put = Put(1, "key", 10);
         RunUntil(Now() + Ms(5));
         Member(2).Pause();
@@ -35,7 +35,7 @@ TEST_F(RaftNodeTest, ALeaderThatNobodyAnswersStepsDown)
 TEST_F(RaftNodeTest, ALeaderThatWaitsForItsDiskDoesNotNotice)
 {
     EXPECT_TRUE(LeadsOn(true));
-    Member(1).SetDiskStuck(false);
+    Member(1).SetDiskStuck(DiskRole::WAL, false);
     RunUntil(Now() + Ms(2500)); // an election timeout may have begun before
     EXPECT_FALSE(Member(1).GetRaft().IsLeader());
 }

@@ -293,7 +293,7 @@ TEST_P(LeaderWithAStuckDisk, RenewsOnlyInOldReleases)
     At(5s, [this] { Connect("e1"); });
     At(6s, [this] { Grant(9); });
     At(7s, [this] { KeepAlive(); });
-    At(8s, [this] { Member(1).SetDiskStuck(true); });
+    At(8s, [this] { Member(1).SetDiskStuck(DiskRole::WAL, true); });
     m_world->Run();
     ASSERT_FALSE(m_renewals.empty());
     EXPECT_EQ(m_renewals.back().first > 9s, GetParam().second);

@@ -139,8 +139,8 @@ TEST_F(TcpNetworkTest, MoreThanTheSocketsBufferIsQueuedAndArrives)
     {
         client->Send(Chunk(1'000'000, Number(i)));
     }
-    // The send buffer takes 4 MiB.
-    EXPECT_EQ(client->Queued(), 10'000'000u - (4u << 20));
+    // The send buffer of a new connection, without the kernel's half.
+    EXPECT_EQ(client->Queued(), 10'000'000u - 69'120 / 2);
     RunUntil(Now() + Ms(5000));
     EXPECT_EQ(client->Queued(), 0u);
     EXPECT_EQ(atServer.bytes, 10'000'000u);

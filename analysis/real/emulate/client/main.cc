@@ -33,6 +33,18 @@ SinceBoot(SteadyClock::time_point time)
     return std::chrono::duration_cast<Duration>(time.time_since_epoch());
 }
 
+/// A request for a member that never returns would wait for ever, and with it the emulation.
+Scenario
+WithDeadline(Scenario scenario)
+{
+    constexpr std::chrono::seconds MAX_BACKOFF{120}; // gRPC's connection backoff protocol
+    if (scenario.client.timeout == Duration{0} && scenario.HasScheduledEvents())
+    {
+        scenario.client.timeout = scenario.LastScheduledEvent() + MAX_BACKOFF;
+    }
+    return scenario;
+}
+
 void
 Print(const RealLoad& load)
 {
@@ -64,7 +76,7 @@ main(int argc, char** argv)
 {
     try
     {
-        const auto scenario = ReadScenarioFile(argv[1]);
+        const auto scenario = WithDeadline(ReadScenarioFile(argv[1]));
         std::vector<RealEndpoint> endpoints;
         for (int i = 3; i < argc; ++i)
         {

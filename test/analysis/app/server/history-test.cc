@@ -197,7 +197,8 @@ TEST_F(ToldHistory, OfAKilledLeader)
 TEST_F(ToldHistory, OfALogThatIsOverwritten)
 {
     Tell(R"([{"at": "900ms", "type": "partition", "groups": [["e1", "e3"], ["e2"]],
-              "for": "8s"}])");
+              "for": "8s"}])",
+         {"member.peer_read_deadline=true"});
     EXPECT_EQ(m_history["faults"][0]["members"], Tree::array({"e2"}));
     EXPECT_EQ(At("e2", 900)["apart"], Tree::array({"e1", "e3"}));
     EXPECT_EQ(At("e2", 8900)["apart"], Tree::array());

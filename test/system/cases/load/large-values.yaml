@@ -2,5 +2,6 @@
 default_link: {rtt: 1ms}
 leader: e1
 transport: message
+default_interfaces: false
 member: {disk: block-storage, quota_backend_bytes: 0B}
 workload: {value_size: 200KiB}

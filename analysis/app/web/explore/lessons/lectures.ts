@@ -68,7 +68,7 @@ export const LECTURES: Lecture[] = [
         "**Step** to the partition. The API server can still reach e2. Take a vote: can e2 commit a write that it appends now?",
         "**Step** to the election of e3. From 5.1 s to 5.9 s there are two leaders: e2 in term 2, and e3 in term 3. Only e3 has a quorum, so only e3 can commit.",
         "**Explain** why e2 then steps down, although it has not heard of e3. With CheckQuorum, a leader checks once per election timeout whether a quorum has responded since its last check. The overlap depends on timing, and in many runs the old leader steps down first.",
-        "**Show** the dashed entry in the Raft log of e2, and how it is overwritten after the partition ends.",
+        "**Show** the dashed entry in the Raft log of e2, and how it is overwritten about 5 s after the partition ends. Since etcd 3.5, the old connections resume only with the next retransmission of TCP.",
         "**Conclude** that this write was never acknowledged, so no guarantee is violated. In general, a client cannot know whether a write that timed out was applied.",
       ),
       part(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Every write of a member's disk takes longer.
+// A member's disk is slow, stuck or full.
 #include "model/fault/fault-type.h"
 
 namespace etcdlab
@@ -7,6 +7,22 @@ namespace etcdlab
 
 namespace
 {
+
+Setting
+DiskSetting()
+{
+    static const Knob knob = {
+        .help = "For a member with a wal_disk: the one disk that is affected, instead of both",
+        .choices = {"wal", "data"}};
+    return {"disk", "", knob, Setting::Presence::OPTIONAL};
+}
+
+DiskChoice
+ChosenDisk(const FaultConfig& config)
+{
+    const auto name = config.Find<std::string>("disk");
+    return name ? DiskChoice(*name == "wal" ? DiskRole::WAL : DiskRole::DATA) : std::nullopt;
+}
 
 class SlowDiskFault : public TargetFault
 {
@@ -46,8 +62,26 @@ class SlowDiskFault : public TargetFault
                    FaultSite& site) const override
     {
         return site.SlowDisk(process,
+                             ChosenDisk(config),
                              config.Find<double>("factor").value_or(1),
                              config.Find<Duration>("latency").value_or(Duration{0}));
+    }
+};
+
+class StuckDiskFault : public TargetFault
+{
+  public:
+    StuckDiskFault()
+        : TargetFault(false)
+    {
+    }
+
+  private:
+    Undo StrikeOne(const FaultConfig& config,
+                   const std::string& process,
+                   FaultSite& site) const override
+    {
+        return site.StickDisk(process, ChosenDisk(config));
     }
 };
 
@@ -62,6 +96,7 @@ const bool slowDiskRegistered = AddFault(
      .isOnlySimulated = true},
     {ForSetting(),
      TargetSetting(),
+     DiskSetting(),
      {"factor",
       1.0,
       {.help = "Factor that multiplies the duration of every disk write, including its fsync",
@@ -73,6 +108,31 @@ const bool slowDiskRegistered = AddFault(
       {.help = "Latency that is added to every fsync", .max = 60e9},
       Setting::Presence::OPTIONAL}},
     [](const Settings&) { return std::make_unique<SlowDiskFault>(); });
+
+const bool stuckDiskRegistered =
+    AddFault("stuck-disk",
+             "stalls a member's disk, so that no write completes",
+             {.effects = {FaultEffect::STALLS_DISK},
+              .clause = "% had a stalled disk",
+              .mark = "disk stalled",
+              .ending = "disk recovered",
+              .narration = {"%'s disk stops responding. % will block on its next write.",
+                            "%'s disk responds again."},
+              .isOnlySimulated = true},
+             {ForSetting(), TargetSetting(), DiskSetting()},
+             [](const Settings&) { return std::make_unique<StuckDiskFault>(); });
+
+const bool fullDiskRegistered = AddProcessFault(
+    "full-disk",
+    "fills a member's disk: the member exits at its next WAL write, also after a restart",
+    {.effects = {FaultEffect::STOPS_MEMBER, FaultEffect::FILLS_DISK},
+     .clause = "% ran out of disk space",
+     .mark = "disk full",
+     .ending = "space freed",
+     .narration = {"%'s disk is full. % will crash on its next write.",
+                   "%'s disk has free space again."},
+     .isOnlySimulated = true},
+    &FaultSite::FillDisk);
 
 } // namespace
 
