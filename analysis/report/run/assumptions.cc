@@ -58,10 +58,10 @@ AssumedDisks(const Scenario& scenario)
         DiskProfiles(), [&disks](const DiskProfile& each) { return each.config == disks.front(); });
     const bool hasTail =
         std::ranges::any_of(disks, [](const DiskConfig& disk) { return !disk.syncTimes.empty(); });
-    const auto name = fmt::format(
-        "{} {}",
-        isProfile ? disks.front().profile : "custom",
-        scenario.Member(scenario.topology.members.front()).walDisk ? "WAL disk" : "disk");
+    const std::string profile = isProfile ? disks.front().profile : "custom";
+    const auto& first = scenario.Member(scenario.topology.members.front());
+    const auto name = first.walDisk ? first.disk.profile + " data disk, " + profile + " WAL disk"
+                                    : profile + " disk";
     return fmt::format("{} ({}{})",
                        disks.size() > 1 ? "disks that differ by member" : name,
                        fsync,

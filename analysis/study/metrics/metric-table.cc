@@ -336,7 +336,7 @@ MetricTable()
          groups::TIMELINES,
          RECOVERY,
          RECOVERY_MS,
-         DETAIL},
+         CONTEXT},
         {"longest_outage_ms",
          "Longest API server outage",
          "ms",
