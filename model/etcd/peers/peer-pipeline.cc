@@ -17,9 +17,9 @@ constexpr std::size_t MAX_WAITING_POSTS = 64;
 
 } // namespace
 
-PeerPipeline::PeerPipeline(PeerHttpClient& client, ns3::Ptr<ns3::Node> peer, Done done)
+PeerPipeline::PeerPipeline(PeerHttpClient& client, const ns3::Ptr<ns3::Node>& peer, Done done)
     : m_client(client),
-      m_peer(std::move(peer)),
+      m_peer(peer),
       m_done(std::move(done))
 {
 }

@@ -27,7 +27,7 @@ class PeerPipeline
     using Done = std::function<void(const RaftPost& post, const PeerHttpAnswer* response)>;
 
     /// @param client must be stopped before this is destroyed
-    PeerPipeline(PeerHttpClient& client, ns3::Ptr<ns3::Node> peer, Done done);
+    PeerPipeline(PeerHttpClient& client, const ns3::Ptr<ns3::Node>& peer, Done done);
 
     bool IsFull() const;
 
