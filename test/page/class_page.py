@@ -109,7 +109,7 @@ class DecisionOnProgram(OnProgram, Comparing, Student):
             self.change(self.apply, scenario)
             self.compared(self.press, "#pin")
             self.compared(self.press, "#to-failures")
-            self.fill(**{f"{city}_ms": self.texts(".scores tr:nth-child(4) .value b")[-1]})
+            self.fill(**{f"{city}_ms": self.texts(".scores tr:nth-child(5) .value b")[-1]})
             self.press("#to-cluster")
             self.wait_until_simulated()
         self.fill(site="paris", justification="London is too far from Frankfurt.")

@@ -154,7 +154,7 @@ class Compare(Comparing):
         listed = self.browser.execute_script(
             "return [...document.querySelectorAll('#gallery button')].map((each) => each.dataset.key)")
         built_in = {file.stem for file in (ROOT / "scenarios").glob("*.json")}
-        compared = r"(helm-)?(baseline|optimised)(-thesis)?|reference-(rig.*|cpu|lan)|etcdlab\.schema"
+        compared = r"(helm-)?(baseline|optimised)(-thesis)?|reference-(rig.*|cpu|faults|lan)|etcdlab\.schema"
         self.assertEqual(set(listed[4:]), {name for name in built_in if not re.fullmatch(compared, name)})
         self.change(self.press, "#gallery [data-key=linearizable-reads]")
         self.assertEqual(self.scenario(), {"extends": "linearizable-reads"})
