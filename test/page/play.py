@@ -110,7 +110,8 @@ class Play:
         self.assertEqual(self.texts(".leaderless, .timelines"), [])
         self.open("story=no-leader")  # Two of three members are down for 5 s.
         election = self.state("run.summary.timelines.no_commit_ms") / 1000 - 5
-        self.assertEqual(self.texts(".leaderless"), ["no quorum 5.0 s", f"no leader {election:.1f} s"])
+        shown = f"{election:.1f} s" if election >= 1 else f"{1000 * election:.0f} ms"
+        self.assertEqual(self.texts(".leaderless"), ["no quorum 5.0 s", f"no leader {shown}"])
         self.assertIn("A quorum can communicate: except for 5 s.", self.find(".timelines").accessible_name)
         self.assert_it_is_accessible()
 
