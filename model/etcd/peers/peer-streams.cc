@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/etcd/peers/peer-streams.h"
 
+#include "model/etcd/peers/peer-connection.h"
 #include "model/etcd/store/limits.h"
 #include "model/etcd/wire/wire-size.h"
 #include "model/simulator/clock.h"
@@ -45,81 +46,7 @@ struct StreamRequest : Message
     std::uint64_t clusterId;
 };
 
-/// 410 or 403: the member that dials or posts has left the cluster (rafthttp/http.go).
-struct StreamGone : Message
-{
-};
-
-/// The member that posts is unknown, or belongs to another cluster.
-struct PostRefused : Message
-{
-};
-
 } // namespace
-
-/// The receiving side of one stream.
-struct PeerStreams::Reader
-{
-    ByteStreamPtr stream; //!< nullptr until it is dialled
-    Duration lastByte{0}; //!< when something last arrived on it
-};
-
-struct PeerStreams::Connection
-{
-    Connection(Peer to, RaftCoding coding, PeerHttpClient& posts, PeerPipeline::Done posted)
-        : peer(std::move(to)),
-          pipeline(posts, peer.node, std::move(posted)),
-          writers{PeerStreamWriter(PeerStreamType::MSG_APP, coding),
-                  PeerStreamWriter(PeerStreamType::MESSAGE, coding)}
-    {
-    }
-
-    Peer peer;
-    PeerPipeline pipeline;
-    std::array<PeerStreamWriter, 2> writers;
-    std::array<Reader, 2> readers;
-    PeerCounters sent;
-    PeerCounters received;
-    std::uint64_t disconnects = 0;
-    std::optional<Duration> activeSince; //!< see PeerStreams::ActiveSince
-    bool removed = false;
-    bool mayPost = false; //!< see Options::isRestart
-
-    PeerStreamWriter& WriterOf(PeerStreamType type)
-    {
-        return writers[static_cast<std::size_t>(type)];
-    }
-
-    /// rafthttp/peer.go: pick. If this one is not up either, the message takes the pipeline.
-    PeerStreamWriter& PickWriter(PeerStreamType type)
-    {
-        return WriterOf(WriterOf(type).IsUp() ? type : PeerStreamType::MESSAGE);
-    }
-
-    void Activate()
-    {
-        activeSince = activeSince.value_or(Now());
-    }
-
-    void Deactivate()
-    {
-        disconnects += activeSince ? 1 : 0;
-        activeSince.reset();
-    }
-
-    Reader& ReaderOf(PeerStreamType type)
-    {
-        return readers[static_cast<std::size_t>(type)];
-    }
-
-    bool Up() const
-    {
-        return std::all_of(
-                   writers.begin(), writers.end(), [](const auto& w) { return w.IsUp(); }) &&
-               std::all_of(
-                   readers.begin(), readers.end(), [](const Reader& r) { return r.stream; });
-    }
-};
 
 PeerStreams::PeerStreams(
     Network& network, Peer self, std::vector<Peer> peers, Options options, Handlers handlers)
@@ -288,13 +215,6 @@ PeerStreams::StreamTo(raft::NodeId peer, PeerStreamType type) const
     return connection == nullptr ? nullptr : connection->PickWriter(type).GetStream();
 }
 
-bool
-PeerStreams::CanPostTo(raft::NodeId peer) const
-{
-    const auto* connection = Find(peer);
-    return connection != nullptr && connection->mayPost && !connection->pipeline.IsFailing();
-}
-
 void
 PeerStreams::Dial(Connection& connection, PeerStreamType type)
 {
@@ -392,16 +312,7 @@ PeerStreams::Take(Connection& connection, raft::Message& message)
         connection.sent.protobufBytes += bytes.value_or(0);
         return bytes.has_value();
     }
-    if (!connection.mayPost || connection.pipeline.IsFull())
-    {
-        return false;
-    }
-    auto post = std::make_shared<RaftPost>();
-    post->clusterId = m_options.clusterId;
-    post->batch.protobufBytes = RaftMessageBytes(message, m_options.coding);
-    post->batch.messages.push_back(std::move(message));
-    connection.pipeline.Post(std::move(post));
-    return true;
+    return Post(connection, message);
 }
 
 void
@@ -412,57 +323,6 @@ PeerStreams::Drop(Connection& connection, const raft::Message& message)
     if (m_handlers.dropped)
     {
         m_handlers.dropped(message);
-    }
-}
-
-/// rafthttp/pipeline.go: handle
-void
-PeerStreams::Posted(raft::NodeId to, const RaftPost& post, const PeerHttpAnswer* response)
-{
-    auto* connection = Find(to);
-    if (connection == nullptr)
-    {
-        return;
-    }
-    if (response != nullptr && response->body == nullptr)
-    {
-        connection->Activate();
-        ++connection->sent.messages;
-        connection->sent.protobufBytes += post.batch.protobufBytes;
-        return;
-    }
-    connection->Deactivate();
-    Drop(*connection, post.batch.messages.front());
-    if (response != nullptr && As<StreamGone>(response->body) != nullptr)
-    {
-        m_handlers.gone();
-    }
-}
-
-/// rafthttp/http.go: pipelineHandler
-void
-PeerStreams::Serve(const MessagePtr& body, const PeerHttpResponder& respond)
-{
-    const auto* post = As<RaftPost>(body);
-    if (post == nullptr)
-    {
-        m_handlers.request(body, respond);
-        return;
-    }
-    const auto from = post->batch.messages.front().from;
-    const bool isOwnCluster = post->clusterId == m_options.clusterId;
-    if (isOwnCluster && m_handlers.isRemoved(from))
-    {
-        respond(POST_ANSWER_BYTES, std::make_shared<StreamGone>());
-    }
-    else if (auto* connection = Find(from); isOwnCluster && connection != nullptr)
-    {
-        respond(POST_ANSWER_BYTES, nullptr);
-        Deliver(*connection, post->batch);
-    }
-    else
-    {
-        respond(POST_ANSWER_BYTES, std::make_shared<PostRefused>());
     }
 }
 

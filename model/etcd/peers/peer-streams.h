@@ -145,6 +145,7 @@ class PeerStreams
     std::unique_ptr<Connection> ConnectionTo(Peer peer);
     bool Take(Connection& peer, raft::Message& message);
     void Drop(Connection& peer, const raft::Message& message);
+    bool Post(Connection& peer, raft::Message& message);
     void Posted(raft::NodeId to, const RaftPost& post, const PeerHttpAnswer* response);
     void Serve(const MessagePtr& body, const PeerHttpResponder& respond);
     void Attach(raft::NodeId from, PeerStreamType type, const ByteStreamPtr& stream);

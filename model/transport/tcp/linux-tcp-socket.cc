@@ -3,6 +3,7 @@
 
 #include "model/simulator/clock.h"
 #include "model/transport/tcp/delivery-rate.h"
+#include "model/transport/tcp/linux-rtt-estimator.h"
 
 #include <ns3/boolean.h>
 #include <ns3/double.h>
@@ -30,8 +31,6 @@ namespace etcdlab
 
 using namespace ns3;
 
-NS_OBJECT_ENSURE_REGISTERED(LinuxRttEstimator);
-NS_OBJECT_ENSURE_REGISTERED(LinuxCubic);
 NS_OBJECT_ENSURE_REGISTERED(LinuxTcpSocket);
 
 namespace
@@ -42,16 +41,6 @@ constexpr std::uint32_t BBR_STREAM = 1'000'000'000;
 /// The segments in flight while BBR probes the RTT. Linux then ignores its rate samples
 /// (net/ipv4/tcp_bbr.c: bbr_update_min_rtt), and ns-3 does so only since 3.45.
 constexpr std::uint32_t BBR_PROBE_WINDOW = 4;
-
-/// Since 3.42, ns-3 has its own rule for when a window may grow. LinuxCubic's replaces it.
-void
-LetWindowGrow(auto& state)
-{
-    if constexpr (requires { state.m_isCwndLimited; })
-    {
-        state.m_isCwndLimited = true;
-    }
-}
 
 /// The value of an attribute such as SocketType.
 TypeId
@@ -71,100 +60,6 @@ IsLoopback(const Address& address)
 }
 
 } // namespace
-
-TypeId
-LinuxRttEstimator::GetTypeId()
-{
-    static TypeId tid = TypeId("etcdlab::LinuxRttEstimator")
-                            .SetParent<RttMeanDeviation>()
-                            .SetGroupName("etcdlab")
-                            .AddConstructor<LinuxRttEstimator>();
-    return tid;
-}
-
-void
-LinuxRttEstimator::SetMinRto(Time minRto)
-{
-    m_minRto = minRto;
-}
-
-void
-LinuxRttEstimator::Measurement(Time measure)
-{
-    m_estimatedVariation = m_deviation;
-    RttMeanDeviation::Measurement(measure);
-    m_deviation = m_estimatedVariation;
-    m_estimatedVariation = std::max(m_deviation, m_minRto / 4);
-}
-
-Ptr<RttEstimator>
-LinuxRttEstimator::Copy() const
-{
-    return CopyObject<LinuxRttEstimator>(this);
-}
-
-void
-LinuxRttEstimator::Reset()
-{
-    RttMeanDeviation::Reset();
-    m_deviation = Time();
-}
-
-TypeId
-LinuxCubic::GetTypeId()
-{
-    static TypeId tid = TypeId("etcdlab::LinuxCubic")
-                            .SetParent<TcpCubic>()
-                            .SetGroupName("etcdlab")
-                            .AddConstructor<LinuxCubic>();
-    return tid;
-}
-
-void
-LinuxCubic::Sent(std::uint32_t flight,
-                 SequenceNumber32 acked,
-                 SequenceNumber32 next,
-                 const TcpSocketState& state)
-{
-    if (acked >= m_roundEnd || flight > m_maxFlight)
-    {
-        m_maxFlight = flight;
-        m_roundEnd = next;
-        m_limited = flight + state.m_segmentSize > state.m_cWnd.Get();
-    }
-}
-
-void
-LinuxCubic::AlsoAcknowledged(std::uint32_t segments)
-{
-    m_alsoAcknowledged = segments;
-}
-
-void
-LinuxCubic::IncreaseWindow(Ptr<TcpSocketState> state, std::uint32_t segmentsAcked)
-{
-    segmentsAcked += std::exchange(m_alsoAcknowledged, 0);
-    const std::uint32_t window = state->m_cWnd.Get();
-    const bool slowStart = window < state->m_ssThresh.Get();
-    if (slowStart ? window >= 2 * m_maxFlight : !m_limited)
-    {
-        return;
-    }
-    LetWindowGrow(*state);
-    TcpCubic::IncreaseWindow(state, segmentsAcked);
-    if (!slowStart)
-    {
-        const auto least = static_cast<std::uint32_t>(
-            m_reno.AtLeast(state->GetCwndInSegments(), segmentsAcked) * state->m_segmentSize);
-        state->m_cWnd = std::max(state->m_cWnd.Get(), least);
-    }
-}
-
-Ptr<TcpCongestionOps>
-LinuxCubic::Fork()
-{
-    return CopyObject<LinuxCubic>(this);
-}
 
 TypeId
 LinuxTcpSocket::GetTypeId()

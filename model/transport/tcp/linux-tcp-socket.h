@@ -3,14 +3,12 @@
 #pragma once
 
 #include "model/transport/acknowledgement-mode.h"
-#include "model/transport/reno-friendly-window.h"
 #include "model/transport/tcp-timers.h"
 #include "model/transport/tcp/direct-ip.h"
+#include "model/transport/tcp/linux-cubic.h"
 #include "model/transport/tcp/short-segments.h"
 #include "model/transport/tcp/tcp-network.h"
 
-#include <ns3/rtt-estimator.h>
-#include <ns3/tcp-cubic.h>
 #include <ns3/tcp-socket-base.h>
 
 #include <memory>
@@ -18,58 +16,6 @@
 
 namespace etcdlab
 {
-
-/**
- * Linux's retransmission timeout: smoothed RTT + max(4 * deviation, 200 ms) (net/ipv4/tcp_input.c:
- * tcp_rtt_estimator). ns-3 follows RFC 6298 and applies the minimum to the sum. On a steady path of
- * more than 200 ms, its deviation converges to zero. Every delayed acknowledgement then looks lost.
- */
-class LinuxRttEstimator : public ns3::RttMeanDeviation
-{
-  public:
-    static ns3::TypeId GetTypeId();
-
-    void SetMinRto(ns3::Time minRto);
-
-    void Measurement(ns3::Time measure) override;
-    ns3::Ptr<ns3::RttEstimator> Copy() const override;
-    void Reset() override;
-
-  private:
-    ns3::Time m_minRto;
-    ns3::Time m_deviation; //!< without the minimum
-};
-
-/**
- * CUBIC whose window grows only while it limits the sender (RFC 2861; Linux include/net/tcp.h:
- * tcp_is_cwnd_limited). In ns-3.37 it grows with every acknowledgement: after some hundred small
- * requests, a large one would go without slow start.
- */
-class LinuxCubic : public ns3::TcpCubic
-{
-  public:
-    static ns3::TypeId GetTypeId();
-
-    /// Data were sent (Linux net/ipv4/tcp_output.c: tcp_cwnd_validate). `flight` bytes are now
-    /// unacknowledged: those from `acked` to `next`.
-    void Sent(std::uint32_t flight,
-              ns3::SequenceNumber32 acked,
-              ns3::SequenceNumber32 next,
-              const ns3::TcpSocketState& state);
-
-    /// The next call of IncreaseWindow is for so many more segments than ns-3 counts.
-    void AlsoAcknowledged(std::uint32_t segments);
-
-    void IncreaseWindow(ns3::Ptr<ns3::TcpSocketState> state, std::uint32_t segmentsAcked) override;
-    ns3::Ptr<ns3::TcpCongestionOps> Fork() override;
-
-  private:
-    std::uint32_t m_maxFlight = 0;       //!< bytes, in the round trip that ends at m_roundEnd
-    ns3::SequenceNumber32 m_roundEnd{0}; //!< end of the data sent when m_maxFlight was measured
-    bool m_limited = false;              //!< m_maxFlight filled the window
-    std::uint32_t m_alsoAcknowledged = 0;
-    RenoFriendlyWindow m_reno;
-};
 
 /**
  * A socket tuned by TcpConfig, with behaviours that ns-3.37 lacks. A reset ends a connection
