@@ -5,6 +5,7 @@
 #include "analysis/results/numbers/statistics.h"
 #include "helper/scenario/scenario.h"
 #include "model/etcd/store/errors.h"
+#include "model/storage/sync-times.h"
 
 #include <algorithm>
 #include <array>
@@ -36,9 +37,25 @@ constexpr double MOST_SHED = 0.1;
 
 using Thirds = std::array<std::vector<double>, 3>;
 
+/// Lost packets or one slow fsync can stall a queue until its requests time out. It then drains, so each
+/// third of a stretch must be that long to tell a stall from an overload. It is 0 if nothing stalls.
+Duration
+StretchToOutlastStalls(const Scenario& scenario)
+{
+    const auto hasStallingDisk = [&scenario](const std::string& name) {
+        const auto& member = scenario.Member(name);
+        return Milliseconds(std::max(LongestFsync(member.disk), LongestFsync(member.WalDisk()))) >
+               LONG_BACKLOG_MS;
+    };
+    const bool stalls =
+        scenario.HasLossyLink() || std::ranges::any_of(scenario.topology.members, hasStallingDisk);
+    return stalls ? 3 * scenario.member.RequestTimeout() : Duration{0};
+}
+
 /// @param latenciesMs by the third in which they ended
+/// @param shortest the stretch that it takes to show an overload
 Trend
-TrendOfQueue(Thirds& latenciesMs, Window stretch, const Scenario& scenario)
+TrendOfQueue(Thirds& latenciesMs, Window stretch, Duration shortest, const Scenario& scenario)
 {
     for (auto& third : latenciesMs)
     {
@@ -59,16 +76,18 @@ TrendOfQueue(Thirds& latenciesMs, Window stretch, const Scenario& scenario)
     {
         return Trend::STEADY;
     }
-    const bool isLongEnough = stretch.Length() >= ShortestStretch(scenario);
+    const bool isLongEnough = stretch.Length() >= shortest;
     const bool isSteep = median(last) > LONG_BACKLOG_MS &&
                          std::min(median(middle) - median(first), median(last) - median(middle)) >
                              STEEP_SLOPE * thirdMs;
     const bool nearsTimeout =
         slope > 0 && 2 * median(last) > Milliseconds(scenario.member.RequestTimeout());
-    return isLongEnough && (isSteep || nearsTimeout) ? Trend::OVERLOADED
-           : slope > RISING_SLOPE || (slope > 0 && median(last) > LONG_BACKLOG_MS)
-               ? Trend::RISING
-               : Trend::CHANGING;
+    if (isLongEnough && (isSteep || nearsTimeout))
+    {
+        return Trend::OVERLOADED;
+    }
+    const bool isRising = slope > RISING_SLOPE || (slope > 0 && median(last) > LONG_BACKLOG_MS);
+    return isRising ? Trend::RISING : Trend::CHANGING;
 }
 
 struct ShedCount
@@ -126,7 +145,8 @@ TrendOfBacklog(const Scenario& scenario, std::span<const SentRequest> requests, 
     double ended = 0;
     auto unloaded = Duration::max();
     const auto shortest = ShortestStretch(scenario);
-    auto stall = shortest; // The shedding of one stall may last so long.
+    const auto ofOverload = std::max(shortest, StretchToOutlastStalls(scenario));
+    auto stall = ofOverload; // The shedding of one stall may last so long.
     for (const auto& request : requests)
     {
         const auto [start, end] = request.time;
@@ -163,7 +183,7 @@ TrendOfBacklog(const Scenario& scenario, std::span<const SentRequest> requests, 
     for (auto& [number, latencies] : queues)
     {
         trend = std::max(trend,
-                         std::min(TrendOfQueue(latencies, stretch, scenario),
+                         std::min(TrendOfQueue(latencies, stretch, ofOverload, scenario),
                                   mayBeSlowStart ? Trend::RISING : Trend::OVERLOADED));
     }
     const bool outlastsStall = stretch.Length() >= stall;

@@ -28,12 +28,11 @@ constexpr std::uint64_t MOST_SETTLING_REQUESTS = 1'000'000;
 bool
 LosesPackets(const Scenario& scenario, const FaultLog& faults)
 {
-    const auto isLossy = [](const auto& link) { return link.second.loss.value > 0; };
+
     const auto changesLinks = [](const FaultRecord& fault) {
         return !fault.end && HasEffect(fault.type, {FaultEffect::CHANGES_LINKS});
     };
-    return std::ranges::any_of(scenario.AllLinks(), isLossy) ||
-           std::ranges::any_of(faults, changesLinks);
+    return scenario.HasLossyLink() || std::ranges::any_of(faults, changesLinks);
 }
 
 } // namespace

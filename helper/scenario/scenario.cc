@@ -56,6 +56,13 @@ Scenario::HasOwnNetwork() const
 }
 
 bool
+Scenario::HasLossyLink() const
+{
+    return std::ranges::any_of(AllLinks(),
+                               [](const auto& link) { return link.second.loss.value > 0; });
+}
+
+bool
 Scenario::HasFaults() const
 {
     return !faults.empty() || randomFaults;

@@ -96,6 +96,9 @@ struct Scenario
     bool LeavesLatencyToChance() const;
     /// Whether it has scheduled or random faults.
     bool HasFaults() const;
+
+    /// Whether a link loses packets at random from the start.
+    bool HasLossyLink() const;
     /// Whether its clients send at `workload.rate`, whatever becomes of their requests.
     bool HasOpenLoop() const;
     /// Whether it has faults, or a network that changes.

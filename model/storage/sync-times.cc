@@ -63,6 +63,12 @@ SyncTimes::At(double share) const
     return Duration(std::llround(std::exp(low + way * (high - low))));
 }
 
+Duration
+LongestFsync(const DiskConfig& disk)
+{
+    return disk.syncTimes.empty() ? disk.syncMax : SyncTimes(disk.syncTimes).At(1);
+}
+
 std::string
 SyncTimesText(const std::vector<std::pair<double, Duration>>& quantiles)
 {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/base/units.h"
+#include "model/storage/disk-config.h"
 
 #include <string>
 #include <string_view>
@@ -42,6 +43,9 @@ class SyncTimes
   private:
     std::vector<std::pair<double, double>> m_points; //!< share and logarithm of nanoseconds
 };
+
+/// The longest fsync of a disk, without its transfer time.
+Duration LongestFsync(const DiskConfig& disk);
 
 /// The text for quantiles. @param quantiles share and latency, ascending
 std::string SyncTimesText(const std::vector<std::pair<double, Duration>>& quantiles);

@@ -279,7 +279,7 @@ KnownFsyncsOf(const Scenario& scenario)
     {
         const auto& disk = scenario.Member(member).WalDisk();
         const double share = disk.syncTimes.empty() ? 0 : SyncTimes(disk.syncTimes).KnownShare();
-        const auto most = disk.syncTimes.empty() ? disk.syncMax : SyncTimes(disk.syncTimes).At(1);
+        const auto most = LongestFsync(disk);
         longest = std::max(longest, most);
         if (most > Duration{0} && (!least || share < least->share))
         {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/backlog.h"
-#include "helper/scenario/scenario.h"
+#include "helper/scenario/read-scenario.h"
 
 #include <gtest/gtest.h>
 
@@ -54,6 +54,27 @@ TEST(Backlog, IsNoOverloadIfItLevelsOffOrDrains)
 {
     EXPECT_EQ(TrendOfWaiting([](double t) { return 1 - std::exp(-t / 3); }), Trend::STEADY);
     EXPECT_EQ(TrendOfWaiting([](double t) { return 1 - t / 60; }), Trend::CHANGING);
+}
+
+TEST(Backlog, MustOutlastAStallToBeAnOverload)
+{
+    std::vector<SentRequest> requests; // Each waits half as long as the load has lasted.
+    for (int i = 0; i < 6000; ++i)
+    {
+        requests.push_back({.time = {i * 10ms, i * 15ms}, .isWrite = true, .succeeded = true});
+    }
+    const auto trendUntil = [&requests](const std::string& settings, Duration end) {
+        return TrendOfBacklog(ReadScenarioText(settings, "stalls"), requests, {5s, end});
+    };
+    EXPECT_EQ(trendUntil(R"({"default_link": {"rtt": "1ms"}})", 10s), Trend::OVERLOADED);
+    for (
+        const auto* stalls :
+        {R"({"default_link": {"rtt": "1ms", "loss": "1%"}})",
+         R"({"default_link": {"rtt": "1ms"}, "member": {"disk": {"sync_times": "p50 4ms, p99.9 2s"}}})"})
+    {
+        EXPECT_EQ(trendUntil(stalls, 25s), Trend::RISING) << "less than three timeouts of 7 s";
+        EXPECT_EQ(trendUntil(stalls, 26s), Trend::OVERLOADED);
+    }
 }
 
 TEST(Backlog, OfOneQueueIsNotHiddenByTheOthers)
