@@ -9,6 +9,9 @@
 namespace etcdlab
 {
 
+/// In a sweep, the cell of a time that goes on until a repair.
+inline constexpr const char* LASTING_TEXT = "lasting";
+
 /// Why a longer run would have a larger value. It then meets no bound.
 enum class Unbounded
 {

@@ -92,12 +92,13 @@ TEST_F(SweepFigures, AFigureNotesAnOutageThatLasts)
     // Two members lose their quorum with one of them.
     const auto swept =
         Run("sweep lan --set transport=message --set client.timeout=500ms --rate 5/s "
-            "--duration 4s --fault crash:leader@1s --vary topology.members=2,3 -n 2");
+            "--duration 4s --fault crash:leader@1s --vary topology.members=2,3 -n 2 --details");
     ASSERT_EQ(swept.code, 0) << swept.err;
-    EXPECT_NE(Run("plot results/lan.db --y outage_ms").err.find("[lasting-outage]"),
-              std::string::npos);
-    EXPECT_EQ(Shell("pdftotext results/lan.pdf - | grep -q 'an outage did not end in 2 of 4 runs'"),
-              0);
+    ASSERT_EQ(Run("plot results/lan.db --y outage_ms").code, 0);
+    EXPECT_EQ(
+        Shell("pdftotext results/lan.pdf - | grep -q 'outage_ms before a repair in 2 of 4 runs'"),
+        0);
+    EXPECT_NE(swept.out.find("lasting (2 of 2)"), std::string::npos) << swept.out;
 }
 
 TEST_F(SweepFigures, AFigureUsesNoForeignScriptAndOverwritesNoForeignData)

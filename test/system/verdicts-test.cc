@@ -249,8 +249,6 @@ TEST_F(Verdicts, WarnOnlyOfTheMetricThatIsShown)
              "Warning"));
     EXPECT_FALSE(Says(Output("plot results/stacked-failover.db --cdf failover_ms"), "warning"));
     EXPECT_FALSE(Says(Contents(m_directory / "results/stacked-failover.gp"), "\nset label"));
-    EXPECT_TRUE(
-        Says(Output("plot results/stacked-failover.db --y longest_outage_ms"), "[lasting-outage]"));
 }
 
 TEST_F(Verdicts, DoNotRestOnWhichMemberWasElected)

@@ -140,9 +140,12 @@ MetricText(std::vector<Json> values)
         return "-";
     }
     const auto share = values.size() == runs ? "" : fmt::format(" ({} of {})", values.size(), runs);
-    if (const auto failed = std::ranges::count(values, Json(FAILED_LATENCY_TEXT)); failed > 0)
+    for (const auto* text : {FAILED_LATENCY_TEXT, LASTING_TEXT})
     {
-        return fmt::format("{} ({} of {})", FAILED_LATENCY_TEXT, failed, runs);
+        if (const auto count = std::ranges::count(values, Json(text)); count > 0)
+        {
+            return fmt::format("{} ({} of {})", text, count, runs);
+        }
     }
     if (values.front().is_string())
     {

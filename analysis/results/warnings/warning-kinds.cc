@@ -83,11 +83,6 @@ WarningKinds()
                  OVERALL_LATENCY,
                  "requests of a sweep's run failed, and `latency_ms` omits them; "
                  "`latency_with_timeouts_ms` includes timeouts"),
-        OfResult(
-            "lasting-outage",
-            OUTAGES | CLIENTS | KUBERNETES,
-            "an outage in a sweep's run lasts until a repair, and its column has only the time "
-            "until the run had settled"),
         OfResult("unsettled",
                  AVAILABILITY,
                  "an ns-3 program, `emulate` or the limit of requests ended the run before it had "

@@ -29,6 +29,13 @@ HasValue(const auto& summary, const MetricInfo& metric)
                                 [](const auto& each) { return each["code"] == UNSETTLED_CODE; });
 }
 
+/// Whether a time goes on until a repair, and so has no number. A count of requests keeps its own.
+inline bool
+IsLastingTime(const MetricInfo& metric, const Reading& reading)
+{
+    return reading.unbounded == Unbounded::LASTING && (metric.unit == "s" || metric.unit == "ms");
+}
+
 struct RunReadings
 {
     std::map<std::string, Reading> byPath = {};

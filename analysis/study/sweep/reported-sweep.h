@@ -39,6 +39,8 @@ struct ReportedPoint
     std::size_t violated = 0;                         //!< Of the runs that failed.
     bool missesRule = false;   //!< Its interval is longer than the stopping rule allows.
     std::size_t extraRuns = 0; //!< Replications that the plan no longer asks for.
+    /// By metric, the runs in which it goes on until a repair. They are not in `metrics`.
+    std::map<std::size_t, std::size_t> lasting = {};
 };
 
 /// Runs that ended in the same way without a result.

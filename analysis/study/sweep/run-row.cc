@@ -161,6 +161,26 @@ TakeMeansOverLeaders(const std::vector<SweepMetric>& metrics,
     }
 }
 
+void
+MarkLastingTimes(const std::vector<SweepMetric>& metrics, const Summary& summary, RunRow& row)
+{
+    if (!summary.facts.settling)
+    {
+        return;
+    }
+    const auto readings = ReadingsOf(summary).byPath;
+    for (std::size_t i = 0; i < metrics.size(); ++i)
+    {
+        const auto& path = metrics[i].path.text;
+        const auto found = readings.find(path);
+        if (found != readings.end() &&
+            IsLastingTime(MetricAtPath(path, metrics[i].name), found->second))
+        {
+            row.metrics[i] = LASTING_TEXT;
+        }
+    }
+}
+
 std::vector<std::string>
 WarningCodesIn(const Json& cell)
 {

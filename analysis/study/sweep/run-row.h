@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/results/numbers/text.h"
+#include "analysis/results/summary.h"
 #include "analysis/study/batch/task.h"
 #include "analysis/study/sweep/schedule.h"
 
@@ -65,6 +66,9 @@ void TakeMetrics(const std::vector<SweepMetric>& metrics, const RunFigures& figu
 void TakeMeansOverLeaders(const std::vector<SweepMetric>& metrics,
                           const std::vector<RunResult>& runs,
                           RunRow& row);
+
+/// Put LASTING_TEXT in place of times that go on until a repair. Their numbers only show when the run ended.
+void MarkLastingTimes(const std::vector<SweepMetric>& metrics, const Summary& summary, RunRow& row);
 
 /// The codes in a cell of the column `warnings`. Rows of earlier releases have null there.
 std::vector<std::string> WarningCodesIn(const nlohmann::json& cell);

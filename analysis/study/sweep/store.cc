@@ -190,8 +190,13 @@ SweepStore::TakeFromKept() const
         {
             const bool requests = kept.contains("requests.csv");
             const auto known = row.empty;
-            const auto figures = RunFigures::OfFiles(std::move(kept), QuantilesOf(m_plan.metrics));
+            const auto figures = RunFigures::OfFiles(kept, QuantilesOf(m_plan.metrics));
             TakeMetrics(m_plan.metrics, figures, row);
+            if (const auto summary = kept.find("summary.json"); summary != kept.end())
+            {
+                MarkLastingTimes(
+                    m_plan.metrics, ParseSummary(summary->second, summary->first), row);
+            }
             std::erase_if(row.empty, [&](const auto& cell) {
                 // Else what was kept does not say it, and the run is made again.
                 const auto& path = m_plan.metrics[cell.first].path;

@@ -192,6 +192,10 @@ ReadPoints(const Database& database, const fs::path& path)
                 point.metrics[metric].push_back(value.get<double>());
                 point.replications[metric].push_back(query.Value(1).get<std::uint64_t>());
             }
+            else if (value == LASTING_TEXT)
+            {
+                ++point.lasting[metric];
+            }
             ++metric;
         }
     }

@@ -47,7 +47,7 @@ EnsureColumn(ReportedSweep& sweep, const std::string& name)
         known.insert(known.begin(), sweep.metrics.begin(), sweep.metrics.end());
         throw InputError(Unknown("metric", name, known));
     }
-    const auto path = MetricNamed(name, true).path;
+    const auto metric = MetricNamed(name, true);
     for (auto& point : sweep.points)
     {
         const auto runs = RunsAt(sweep, point);
@@ -56,16 +56,22 @@ EnsureColumn(ReportedSweep& sweep, const std::string& name)
         point.requests.push_back(0);
         for (const auto& [replication, run] : runs)
         {
-            if (const auto found = run.byPath.find(path);
-                found != run.byPath.end() && found->second.unbounded != Unbounded::FAILED)
+            const auto found = run.byPath.find(metric.path);
+            if (found == run.byPath.end() || found->second.unbounded == Unbounded::FAILED)
             {
-                values.push_back(found->second.value);
-                replications.push_back(replication);
+                continue;
             }
+            if (IsLastingTime(metric, found->second))
+            {
+                ++point.lasting[sweep.metrics.size()];
+                continue;
+            }
+            values.push_back(found->second.value);
+            replications.push_back(replication);
         }
     }
     sweep.metrics.push_back(name);
-    sweep.paths.push_back(path);
+    sweep.paths.push_back(metric.path);
     return sweep.metrics.size() - 1;
 }
 

@@ -148,7 +148,7 @@ AddOmissions(const ReportedSweep& all, const ReportedSweep& shown, output::Sweep
     }
     std::size_t runs = 0;
     std::size_t failed = 0;
-    std::map<std::string, std::size_t> lacking;
+    std::map<std::string, std::size_t> lacking; // The runs without a number, by the reason.
     for (const auto& point : shown.points)
     {
         runs += point.ok + point.failed;
@@ -156,11 +156,13 @@ AddOmissions(const ReportedSweep& all, const ReportedSweep& shown, output::Sweep
         for (std::size_t i = 0; i < shown.metrics.size(); ++i)
         {
             const auto& name = shown.metrics[i];
-            if ((name == figure.choice.x || Contains(figure.choice.metrics, name)) &&
-                point.metrics[i].size() < point.ok)
+            if (name != figure.choice.x && !Contains(figure.choice.metrics, name))
             {
-                lacking[name] += point.ok - point.metrics[i].size();
+                continue;
             }
+            const auto lasting = point.lasting.contains(i) ? point.lasting.at(i) : 0;
+            lacking["no end of " + name + " before a repair"] += lasting;
+            lacking["no " + name] += point.ok - point.metrics[i].size() - lasting;
         }
     }
     const auto ofAll = " of " + SpokenCount(runs, "run");
@@ -170,7 +172,7 @@ AddOmissions(const ReportedSweep& all, const ReportedSweep& shown, output::Sweep
     }
     static const std::map<std::string, std::string> STAMPS = {
         {"failed-requests", "latency omits failed requests"},
-        {"lasting-outage", "an outage did not end"},
+
         {"overloaded", "overloaded"}};
     auto columns = figure.choice.metrics;
     columns.push_back(figure.choice.x);
@@ -182,9 +184,10 @@ AddOmissions(const ReportedSweep& all, const ReportedSweep& shown, output::Sweep
             figure.caveats.push_back(fmt::format("{} in {}{}", STAMPS.at(code), count, ofAll));
         }
     }
-    for (const auto& [name, count] : lacking)
+    std::erase_if(lacking, [](const auto& each) { return each.second == 0; });
+    for (const auto& [reason, count] : lacking)
     {
-        figure.caveats.push_back(fmt::format("no {} in {}{}", name, count, ofAll));
+        figure.caveats.push_back(fmt::format("{} in {}{}", reason, count, ofAll));
         figure.warnings.push_back("There is " + figure.caveats.back() +
                                   ", so the figure shows only the others.");
     }

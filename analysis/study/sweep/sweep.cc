@@ -38,14 +38,6 @@ NeedsSamples(const SweepPlan& plan)
            });
 }
 
-/// Whether etcd or an API server that runs stays unable to write.
-bool
-HasLastingOutage(const RunFacts& facts)
-{
-    const auto timelines = facts.timelines.value_or(Timelines());
-    return HarmOf(MeanOfApiServers(timelines), facts.settling).lastingShare > 0;
-}
-
 /// Each run reads its files again, so an edit would otherwise reach only the later runs.
 void
 CheckInputFiles(const Sweep& sweep, std::size_t point)
@@ -103,10 +95,7 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
         {
             codes.emplace_back("failed-requests");
         }
-        if (HasLastingOutage(result.facts))
-        {
-            codes.emplace_back("lasting-outage");
-        }
+
         row.warnings = output::Join(codes, ",");
         const auto files = ResultFiles(result);
         const RunFigures figures{SummaryJson(summary), files};
@@ -122,6 +111,7 @@ SimulateRun(const Sweep& sweep, RunKey run, const Simulator& simulator)
         {
             TakeMetrics(sweep.plan.metrics, figures, row);
         }
+        MarkLastingTimes(sweep.plan.metrics, summary, row);
         for (const auto& name : sweep.plan.keep)
         {
             if (const auto file = files.find(name); file != files.end())

@@ -67,6 +67,7 @@ UsualMetrics(const Scenario& scenario)
         }
     };
     const bool hasFaults = scenario.HasFaults();
+    const auto isRepaired = [](const FaultConfig& fault) { return fault.Lasts().has_value(); };
     if (ProbesApi(scenario) && !scenario.kubernetes.value().profile)
     {
         add(true, {"disrupted_s", "api_outage_s", "pods_evicted", "nodes_not_ready"});
@@ -102,6 +103,7 @@ UsualMetrics(const Scenario& scenario)
     add(hasFaults && makes(IsWrite), {"degraded_write_mean_ms"});
     add(hasFaults && makes(IsRead), {"degraded_read_mean_ms"});
     add(makes(IsWrite) && makes(IsRead), {"read_mean_ms", "read_p99_ms", "request_mean_ms"});
+    add(std::ranges::any_of(scenario.faults, isRepaired), {"recovery_ms"});
     return metrics;
 }
 
