@@ -135,9 +135,10 @@ LoadLog::TrendIn(Window stretch) const
     std::vector<SentRequest> events;
     for (const auto& [client, watcher, applied, arrived] : m_world.GetWatchDeliveries())
     {
-        events.push_back({.time = {applied, arrived},
-                          .queue = client * scenario.workload.watchers + watcher,
-                          .succeeded = true});
+        events.push_back(
+            {.time = {applied, arrived},
+             .queue = static_cast<std::size_t>(client * scenario.workload.watchers + watcher),
+             .succeeded = true});
     }
     return std::max(TrendOfBacklog(scenario, m_requests, stretch),
                     TrendOfBacklog(scenario, events, stretch));
