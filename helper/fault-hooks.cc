@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/fault-hooks.h"
 
+#include "model/etcd/store/member-id.h"
 #include "model/simulator/clock.h"
 
 #include <algorithm>
@@ -114,6 +115,29 @@ FaultHooks::Exists(const std::string& process) const
 {
     const auto* member = Member(process);
     return member != nullptr ? member->HasStarted() : Proxy(process) != nullptr;
+}
+
+bool
+FaultHooks::IsHealthy()
+{
+    const auto* leader = Member(Leader());
+    if (leader == nullptr)
+    {
+        return false;
+    }
+    const auto applied = std::exchange(m_appliedBefore, leader->GetAppliedIndex());
+    const auto isHealthy = [&](const std::string& name) {
+        const auto& holds = m_processes[name];
+        if (leader->GetMembers().Find(MemberId(name)) == nullptr || !holds.down.empty() ||
+            !holds.paused.empty())
+        {
+            return true;
+        }
+        const auto* member = Member(name);
+        return member != nullptr && member->IsReady() && member->GetLeader() == leader->GetName() &&
+               member->GetAppliedIndex() >= applied;
+    };
+    return std::ranges::all_of(AllMembers(m_scope), isHealthy) && m_apiServers.areHealthy();
 }
 
 void

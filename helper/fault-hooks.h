@@ -41,6 +41,8 @@ struct RestartableApiServers
     std::function<void(const std::string& node, const std::vector<std::string>& endpoints)> start =
         {};
     std::function<Undo(const std::string& node, bool withoutPower)> stopNode = {};
+    /// Whether all API servers and controllers work that can.
+    std::function<bool()> areHealthy = [] { return true; };
 };
 
 /// Remembers which fault holds what. So faults may overlap and heal in any order.
@@ -72,6 +74,7 @@ class FaultHooks : public FaultSite
 
     std::string Leader() const override;
     bool Exists(const std::string& process) const override;
+    bool IsHealthy() override;
     void ChangeMembers(const MemberRequest& request, Duration patience, Answer done) override;
     Undo Crash(const std::string& process) override;
     Undo StopGracefully(const std::string& member) override;
@@ -162,6 +165,7 @@ class FaultHooks : public FaultSite
     FaultScope m_scope;
     std::map<std::string, Process> m_processes;
     Holder m_next = 0;
+    raft::Index m_appliedBefore = 0; //!< By the leader, at the last call of IsHealthy.
 };
 
 } // namespace etcdlab

@@ -12,6 +12,13 @@ namespace etcdlab
 namespace
 {
 
+constexpr Duration SETTLING_POLL = std::chrono::seconds(1);
+/// etcd accepts a change of members only after all have been connected for 5 s (etcdserver: HealthInterval).
+constexpr Duration HEALTHY_FOR = std::chrono::seconds(5);
+/// A cluster that is not healthy after this time has settled as it is. It outlasts the longest back-offs of
+/// TCP (120 s) and of a kubelet (300 s), and the start of an API server.
+constexpr Duration MAX_SETTLING_TIME = std::chrono::minutes(10);
+
 void
 ThrowIf(const std::optional<FaultProblem>& problem)
 {
@@ -101,11 +108,57 @@ FaultInjector::Start(const std::string& since)
     for (std::size_t place = 0; place < m_schedule.size(); ++place)
     {
         const auto& fault = m_schedule[place];
-        if (since.empty() || fault.since == since)
+        if (fault.since == SINCE_PREVIOUS)
+        {
+            if (place == 0 && since != "warmup")
+            {
+                AwaitSettling(place, Now() + MAX_SETTLING_TIME, Now());
+            }
+        }
+        else if (since.empty() || fault.since == since)
         {
             ns3::Simulator::Schedule(ToTime(fault.at), [this, place] { Strike(place); });
         }
     }
+}
+
+bool
+FaultInjector::HasOpenSteps() const
+{
+    for (std::size_t place = 0; place < m_schedule.size(); ++place)
+    {
+        if (m_schedule[place].since == SINCE_PREVIOUS && !m_ended.contains(place))
+        {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// The fault has been repaired or answered, or it never will be.
+void
+FaultInjector::NoteEnd(std::size_t place)
+{
+    const auto next = place + 1;
+    if (m_ended.insert(place).second && next < m_schedule.size() &&
+        m_schedule[next].since == SINCE_PREVIOUS)
+    {
+        AwaitSettling(next, Now() + MAX_SETTLING_TIME, Now());
+    }
+}
+
+void
+FaultInjector::AwaitSettling(std::size_t place, Duration deadline, Duration healthySince)
+{
+    RunAt(Now() + SETTLING_POLL, [this, place, deadline, healthySince] {
+        const auto since = m_site->IsHealthy() ? healthySince : Now();
+        if (Now() - since < HEALTHY_FOR && Now() < deadline)
+        {
+            AwaitSettling(place, deadline, since);
+            return;
+        }
+        RunAt(Now() + m_schedule[place].at, [this, place] { Strike(place); });
+    });
 }
 
 void
@@ -118,23 +171,34 @@ FaultInjector::Strike(std::size_t place)
         {fault.type.name, struck.target, Now(), std::nullopt, "", TargetsOf(struck, m_scope)});
     m_places.push_back(place);
     Tell(m_log.back());
+    const auto end = [this, number, place] {
+        m_log[number].end = Now();
+        Tell(m_log[number]);
+        NoteEnd(place);
+    };
+    const auto lasts = fault.Lasts();
     if (struck.ask)
     {
-        struck.ask([this, number](const std::string& result) {
+        struck.ask([this, number, end](const std::string& result) {
             m_log[number].result = result;
-            m_log[number].end = Now();
-            Tell(m_log[number]);
+            end();
         });
-        return;
+        if (HasOpenSteps()) // They must not wait for ever.
+        {
+            RunAt(Now() + lasts.value_or(Duration{0}) + MAX_SETTLING_TIME,
+                  [this, place] { NoteEnd(place); });
+        }
     }
-    const auto lasts = fault.Lasts();
-    if (lasts && struck.heal && !struck.target.empty())
+    else if (lasts && struck.heal && !struck.target.empty())
     {
-        ns3::Simulator::Schedule(ToTime(*lasts), [this, number, heal = struck.heal] {
+        RunAt(Now() + *lasts, [heal = struck.heal, end] {
             heal();
-            m_log[number].end = Now();
-            Tell(m_log[number]);
+            end();
         });
+    }
+    else
+    {
+        NoteEnd(place);
     }
 }
 

@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -65,6 +66,15 @@ class FaultInjector
     /// @param since only the faults with this `since`, "warmup" or "load"; empty: all
     void Start(const std::string& since = "");
 
+    /// Whether a fault with SINCE_PREVIOUS has yet to begin or to end.
+    bool HasOpenSteps() const;
+
+    /// For what happens to a process without a fault, but must agree with the faults that hold it.
+    FaultSite& GetSite()
+    {
+        return *m_site;
+    }
+
     /// The faults that have struck so far.
     const FaultLog& GetLog() const
     {
@@ -88,6 +98,8 @@ class FaultInjector
 
   private:
     void Strike(std::size_t place);
+    void NoteEnd(std::size_t place);
+    void AwaitSettling(std::size_t place, Duration deadline, Duration healthySince);
     void Tell(const FaultRecord& record) const;
 
     FaultInjector(std::unique_ptr<FaultHooks> hooks);
@@ -97,6 +109,7 @@ class FaultInjector
     std::vector<FaultConfig> m_schedule;
     FaultLog m_log;
     std::vector<std::size_t> m_places;
+    std::set<std::size_t> m_ended; //!< The places of the faults for which a step need not wait.
     ns3::Ptr<RandomStream> m_random;
     std::function<void(const FaultRecord&)> m_handler;
 };

@@ -64,6 +64,13 @@ KubernetesHelper::KubernetesHelper(Network& network, const Scenario& scenario)
       m_random(ns3::Create<RandomStream>())
 {
     m_random->SetStream(CLUSTER_STREAM);
+    const auto beginsCluster = [](const FaultConfig& fault) {
+        return HasEffect(fault.type.name, {FaultEffect::BEGINS_CLUSTER});
+    };
+    if (std::ranges::any_of(scenario.faults, beginsCluster))
+    {
+        m_data.objects.KeepAll();
+    }
 }
 
 KubernetesHelper::~KubernetesHelper() = default;
@@ -74,7 +81,8 @@ KubernetesHelper::Install(const Wan& wan,
                           const std::vector<Endpoint>& endpoints)
 {
     m_wan = &wan;
-    Add(wan.GetNode(node), endpoints).Start();
+    auto& server = Add(wan.GetNode(node), endpoints);
+    m_held[node] > 0 ? server.Stop() : server.Start();
 }
 
 kube::ApiServer&
@@ -89,9 +97,9 @@ KubernetesHelper::Add(const ns3::Ptr<ns3::Node>& node,
     setup.node = node;
     setup.endpoints = endpoints;
     setup.number = m_servers.size();
-    m_nodes = m_scenario.ClientNodes();
-    setup.count = m_nodes.size();
-    setup.listens = !m_scenario.topology.workers.empty();
+    m_nodes = m_scenario.AllApiServers();
+    setup.count = m_scenario.ClientNodes().size();
+    setup.listens = !m_scenario.topology.workers.empty() || setup.config.loadBalancer.forComponents;
     setup.streams = streams.value_or(KUBERNETES_STREAMS +
                                      static_cast<std::int64_t>(setup.number) * KUBERNETES_STRIDE);
     return *m_servers.emplace_back(std::make_unique<kube::ApiServer>(std::move(setup), m_data));
@@ -104,8 +112,7 @@ KubernetesHelper::IsReady()
     {
         return false;
     }
-    if (!std::all_of(
-            m_servers.begin(), m_servers.end(), [](const auto& each) { return each->IsReady(); }))
+    if (FirstNotReady() != nullptr)
     {
         return false;
     }
@@ -120,17 +127,26 @@ KubernetesHelper::IsReady()
                m_scenario.kubernetes->pods;
 }
 
+/// Among those that are in the cluster; nullptr if all are ready.
+kube::ApiServer*
+KubernetesHelper::FirstNotReady() const
+{
+    const auto found = std::ranges::find_if(m_servers, [this](const auto& server) {
+        return !server->IsReady() && !m_outsideCluster.contains(m_nodes[server->Setup().number]);
+    });
+    return found == m_servers.end() ? nullptr : found->get();
+}
+
 kube::ApiServer*
 KubernetesHelper::ServerOn(const std::string& node) const
 {
-    const auto found = std::ranges::find(m_nodes, node);
-    return found == m_nodes.end()
-               ? nullptr
-               : m_servers.at(static_cast<std::size_t>(found - m_nodes.begin())).get();
+    const auto number =
+        static_cast<std::size_t>(std::ranges::find(m_nodes, node) - m_nodes.begin());
+    return number < m_servers.size() ? m_servers[number].get() : nullptr;
 }
 
 kube::ClusterConfig
-KubernetesHelper::ConfigOfCluster(const std::vector<std::string>& controlPlane) const
+KubernetesHelper::ConfigOfCluster(const std::vector<std::string>& controlPlane)
 {
     const auto& config = *m_scenario.kubernetes;
     kube::ClusterConfig cluster;
@@ -146,12 +162,16 @@ KubernetesHelper::ConfigOfCluster(const std::vector<std::string>& controlPlane) 
     for (const auto& node : controlPlane)
     {
         cluster.controlPlane.push_back(
-            {node, m_scenario.topology.SiteOf(node), [server = ServerOn(node)] {
-                 return server->PassesReadyz();
-             }});
+            {node,
+             m_scenario.topology.SiteOf(node),
+             [server = ServerOn(node)] { return server->PassesReadyz(); },
+             [this, node] { return !m_outsideCluster.contains(node); }});
     }
     cluster.sites = m_scenario.topology.workers;
     cluster.nodeController = config.nodeController;
+    cluster.controllers = config.controllerManager;
+    cluster.isHosted = config.hosted;
+    cluster.onLostLease = [this](const std::string& node) { ExitProcess(node); };
     return cluster;
 }
 
@@ -166,7 +186,10 @@ KubernetesHelper::StartCluster()
         std::vector<kube::LoadBalancer::Backend> backends;
         for (const auto& node : controlPlane)
         {
-            backends.push_back({node, ServerOn(node)});
+            backends.push_back({node,
+                                ServerOn(node),
+                                config.apiServer.EtcdCheckTimeout(),
+                                !m_outsideCluster.contains(node)});
         }
         m_balancer = std::make_unique<kube::LoadBalancer>(config.loadBalancer, backends, random);
     }
@@ -241,6 +264,11 @@ KubernetesHelper::Connect(const std::string& component, const std::string& place
     if (auto* local = ServerOn(place))
     {
         options.user = kube::UserKind::CONTROL_PLANE;
+        if (m_scenario.kubernetes->loadBalancer.forComponents && m_balancer && m_wan != nullptr)
+        {
+            options.balancer = m_balancer.get();
+            options.from = m_wan->GetNode(place);
+        }
         return local->Connect(std::move(options));
     }
     options.user = UserOf(component, *m_scenario.kubernetes);
@@ -253,86 +281,6 @@ KubernetesHelper::Connect(const std::string& component, const std::string& place
 }
 
 void
-KubernetesHelper::StopApiServer(const std::string& node)
-{
-    auto* server = ServerOn(node);
-    if (server != nullptr && m_stoppedServers[node]++ == 0 && server->IsRunning())
-    {
-        server->Stop();
-    }
-}
-
-void
-KubernetesHelper::StartApiServer(const std::string& node)
-{
-    auto* server = ServerOn(node);
-    if (server != nullptr && --m_stoppedServers[node] == 0)
-    {
-        server->Start();
-    }
-}
-
-Undo
-KubernetesHelper::StopNode(const std::string& node, bool withoutPower)
-{
-    const auto count = [this, node, withoutPower](int change) {
-        m_unpowered[node] += withoutPower ? change : 0;
-        if (auto* server = ServerOn(node))
-        {
-            server->SetPower(m_unpowered[node] == 0);
-        }
-        const bool ran = m_stoppedNodes[node] == 0;
-        m_stoppedNodes[node] += change;
-        if (ran != (m_stoppedNodes[node] == 0))
-        {
-            SetRunning(node, !ran);
-        }
-    };
-    count(1);
-    return [count] { count(-1); };
-}
-
-void
-KubernetesHelper::SetRunning(const std::string& node, bool running)
-{
-    // On SIGTERM, an API server first tries to remove its address from etcd, for up to 20 s
-    // (pkg/controlplane/controller/kubernetesservice). A local member is gone by then.
-    constexpr Duration SHUTDOWN_HOOK = std::chrono::seconds(20);
-    auto& shutdown = m_shutdowns[node];
-    const bool isGraceful = !running && m_unpowered[node] == 0;
-    const auto delay = m_scenario.kubernetes->apiServer.shutdownDelay.value_or(Duration{0});
-    const auto lingers =
-        std::max(delay, m_scenario.Endpoints() == "local" ? SHUTDOWN_HOOK : Duration{0});
-    if (auto* server = ServerOn(node))
-    {
-        server->SetShuttingDown(isGraceful && delay > Duration{0});
-    }
-    if (isGraceful)
-    {
-        m_cluster->ReleaseLeasesOf(node);
-    }
-    if (isGraceful && lingers > Duration{0})
-    {
-        shutdown = ns3::Simulator::Schedule(ToTime(lingers), [this, node] { StopApiServer(node); });
-    }
-    else if (!running || !shutdown.IsExpired())
-    {
-        shutdown.Cancel();
-        StopApiServer(node);
-    }
-    if (running)
-    {
-        StartApiServer(node);
-    }
-    const auto site = m_scenario.topology.SiteOf(node);
-    if (m_scenario.topology.workers.contains(site) && node == WorkersNode(site))
-    {
-        m_cluster->SetSiteRunning(site, running);
-    }
-    m_cluster->SetNodeRunning(node, running);
-}
-
-void
 KubernetesHelper::Power(const std::string& node, bool on)
 {
     auto& kubelet = m_cluster->Node(node);
@@ -342,15 +290,12 @@ KubernetesHelper::Power(const std::string& node, bool on)
 std::string
 KubernetesHelper::WhyNotReady() const
 {
-    for (const auto& server : m_servers)
+    if (auto* server = FirstNotReady())
     {
-        if (!server->IsReady())
-        {
-            return "the API server on " + m_scenario.ClientNodes()[server->Setup().number] +
-                   " has not finished creating the default objects: it has " +
-                   std::to_string(server->EtcdWatches()) + " etcd watches and has completed " +
-                   std::to_string(server->Log().Ended()) + " requests";
-        }
+        return "the API server on " + m_nodes[server->Setup().number] +
+               " has not finished creating the default objects: it has " +
+               std::to_string(server->EtcdWatches()) + " etcd watches and has completed " +
+               std::to_string(server->Log().Ended()) + " requests";
     }
     return m_scenario.kubernetes->pods == 0
                ? ""
@@ -410,6 +355,7 @@ KubernetesHelper::History() const
 {
     auto history = m_cluster->History();
     history.priorityLevels = m_data.priorityLevels;
+    history.livenessRestarts = m_processExits;
     history.toleration = m_scenario.kubernetes->nodeController.toleration;
     if (m_balancer)
     {
@@ -419,9 +365,10 @@ KubernetesHelper::History() const
         ToSeconds(Now() - m_begin) * static_cast<double>(m_scenario.kubernetes->apiServer.cores);
     for (std::size_t i = 0; i < m_servers.size(); ++i)
     {
-        for (const auto time : m_servers[i]->LivenessRestarts())
+        for (auto exit : m_servers[i]->Exits())
         {
-            history.livenessRestarts.push_back({m_nodes[i], "", time});
+            exit.node = m_nodes[i];
+            history.livenessRestarts.push_back(exit);
         }
         const double used = ToSeconds(m_servers[i]->CpuTime() - m_cpuBefore[i]);
         constexpr double DIGITS = 1e3;

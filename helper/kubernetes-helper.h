@@ -3,6 +3,8 @@
 #pragma once
 
 #include "helper/scenario/scenario.h"
+#include "model/base/lifetime.h"
+#include "model/etcd/member/etcd-member.h"
 #include "model/kubernetes/api-server/api-server.h"
 #include "model/kubernetes/cluster/cluster.h"
 #include "model/kubernetes/connection/load-balancer.h"
@@ -13,6 +15,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,8 +27,8 @@ namespace etcdlab
  * When all API servers are ready, kubelets, schedulers and controller managers start. After another
  * `settle`, and when the scenario's pods run, the run may begin.
  *
- * Schedulers and controller managers use the API server on their node. All other clients go through
- * a LoadBalancer if there are several.
+ * If there are several API servers, clients go through a LoadBalancer. Schedulers and controller
+ * managers use the one on their node, unless the scenario says otherwise.
  */
 class KubernetesHelper
 {
@@ -34,7 +37,8 @@ class KubernetesHelper
     KubernetesHelper(Network& network, const Scenario& scenario);
     ~KubernetesHelper();
 
-    /// Start an API server. @param endpoints its etcd endpoints
+    /// Start an API server, unless HoldProcesses was called for its node.
+    /// @param endpoints its etcd endpoints
     void Install(const Wan& wan, const std::string& node, const std::vector<Endpoint>& endpoints);
 
     /// Make an API server, and do not start it. @param streams its first random stream
@@ -51,6 +55,25 @@ class KubernetesHelper
     /// Stop the API server on a node, or start it. It runs while nothing keeps it stopped.
     void StopApiServer(const std::string& node);
     void StartApiServer(const std::string& node);
+
+    /// Keep the API server, scheduler and controller manager of a node stopped, until the result is called.
+    Undo HoldProcesses(const std::string& node);
+
+    /// Whether the load balancer knows an API server, and its node counts in its zone.
+    void SetInCluster(const std::string& node, bool isInCluster);
+
+    /// With `single_process`, let the processes on a member's node run only while the member does.
+    /// @param exit kills the member, and returns what starts it again
+    void FollowMember(const ns3::Ptr<EtcdMember>& member, std::function<Undo()> exit);
+
+    /// Whether an API server is ready, and gets connections.
+    bool IsServing(const std::string& node) const;
+
+    /// The earliest ApiServer::LastFailedStart, or Duration::max().
+    Duration FirstFailedStart() const;
+
+    /// nullptr if the node has none.
+    kube::ApiServer* ServerOn(const std::string& node) const;
 
     /// Implements FaultSite::StopNode.
     Undo StopNode(const std::string& node, bool withoutPower);
@@ -105,8 +128,10 @@ class KubernetesHelper
     kube::ClusterHistory History() const;
 
   private:
-    kube::ApiServer* ServerOn(const std::string& node) const;
-    kube::ClusterConfig ConfigOfCluster(const std::vector<std::string>& controlPlane) const;
+    void UpdateComponents(const std::string& node);
+    void ExitProcess(const std::string& node);
+    kube::ClusterConfig ConfigOfCluster(const std::vector<std::string>& controlPlane);
+    kube::ApiServer* FirstNotReady() const;
     void StartCluster();
     std::unique_ptr<kube::ApiClient> Connect(const std::string& component,
                                              const std::string& place = "");
@@ -123,11 +148,15 @@ class KubernetesHelper
     std::vector<std::string> m_nodes; //!< of the API servers
     const Wan* m_wan = nullptr;       //!< null in an ns-3 program
     std::function<std::string()> m_leader = [] { return ""; };
-    std::unique_ptr<kube::LoadBalancer> m_balancer;  //!< null with one API server
-    std::size_t m_connections = 1;                   //!< made to API servers in turn
-    std::map<std::string, int> m_stoppedServers;     //!< by how many faults
-    std::map<std::string, int> m_stoppedNodes;       //!< likewise
-    std::map<std::string, int> m_unpowered;          //!< likewise
+    std::unique_ptr<kube::LoadBalancer> m_balancer; //!< null with one API server
+    std::size_t m_connections = 1;                  //!< made to API servers in turn
+    std::map<std::string, int> m_stoppedServers;    //!< by how many faults
+    std::map<std::string, int> m_stoppedNodes;      //!< likewise
+    std::map<std::string, int> m_unpowered;         //!< likewise
+    std::map<std::string, int> m_held;              //!< by how many calls of HoldProcesses
+    std::set<std::string> m_outsideCluster;         //!< nodes that have yet to join, or have left
+    std::map<std::string, std::function<Undo()>> m_exitProcess; //!< by node, see FollowMember
+    std::vector<kube::NodeOutage> m_processExits;
     std::map<std::string, ns3::EventId> m_shutdowns; //!< when each API server finishes its own
     std::vector<Duration> m_cpuBefore;               //!< each API server's, at the begin
     ns3::Ptr<RandomStream> m_random;
@@ -139,6 +168,7 @@ class KubernetesHelper
     int m_partsOpen = 0; //!< the run's duration, its releases, and HoldOpen
     std::function<void()> m_done;
     kube::Tasks m_tasks;
+    Lifetime m_life;
 };
 
 } // namespace etcdlab

@@ -50,6 +50,18 @@ World::OnJoined(JoinObservers::Observer observer)
     m_joined.Add(std::move(observer));
 }
 
+void
+World::OnApiServersChanged(LoadObservers::Observer observer)
+{
+    m_apiServersChanged.Add(std::move(observer));
+}
+
+void
+World::OnKubernetesWrite(WriteObservers::Observer observer)
+{
+    m_kubernetesWrites.Add(std::move(observer));
+}
+
 // Members are followed only if somebody wants to know: it costs time.
 
 void

@@ -120,22 +120,6 @@ World::FollowClients()
     }
 }
 
-void
-World::BuildKubernetes()
-{
-    m_kubernetes = std::make_unique<KubernetesHelper>(m_network, m_scenario);
-    m_kubernetes->SetLeaderSource([this] { return m_members.front()->GetLeader(); });
-    for (const auto& node : m_scenario.ClientNodes())
-    {
-        m_kubernetes->Install(m_wan, node, EndpointsOf(node));
-        if (m_cpuWork.AreThere())
-        {
-            m_kubernetes->ApiServers().back()->OnCpuWork(
-                [this, node](const CpuWork& work) { m_cpuWork(node, work); });
-        }
-    }
-}
-
 bool
 World::ClientsAreReady() const
 {
@@ -166,7 +150,10 @@ World::MakeFaults()
                                                   }},
                                         m_scenario.topology.FailureDomains(),
                                         ApiServersToRestart());
-    m_faults->OnFault([this](const FaultRecord& record) { m_faultNews(record); });
+    m_faults->OnFault([this](const FaultRecord& record) {
+        m_pool.OnFault(record);
+        m_faultNews(record);
+    });
     for (const auto& fault : m_scenario.faults)
     {
         m_faults->Add(fault);
@@ -177,60 +164,6 @@ World::MakeFaults()
         m_faults->AddRandom(*m_scenario.randomFaults);
     }
     m_faults->Start("warmup");
-}
-
-Undo
-World::StopNode(const std::string& node, bool withoutPower)
-{
-    if (m_kubernetes)
-    {
-        return m_kubernetes->StopNode(node, withoutPower);
-    }
-    const auto count = [this, node](int change) {
-        m_stoppedNodes[node] += change;
-        const auto nodes = m_scenario.ClientNodes();
-        for (std::size_t i = 0; i < m_clients.size(); ++i)
-        {
-            if (nodes[i] == node)
-            {
-                m_clients[i]->SetPower(m_stoppedNodes[node] == 0);
-            }
-        }
-    };
-    count(1);
-    return [count] { count(-1); };
-}
-
-RestartableApiServers
-World::ApiServersToRestart()
-{
-    const auto nodes = m_scenario.ClientNodes();
-    const auto numberOf = [nodes](const std::string& node) {
-        return static_cast<std::size_t>(std::find(nodes.begin(), nodes.end(), node) -
-                                        nodes.begin());
-    };
-    const auto stop = [this, numberOf](const std::string& node) {
-        m_kubernetes ? m_kubernetes->StopApiServer(node) : m_clients[numberOf(node)]->EndProcess();
-    };
-    const auto start = [this, numberOf](const std::string& node,
-                                        const std::vector<std::string>& members) {
-        std::vector<Endpoint> endpoints;
-        for (const auto& member : members)
-        {
-            const auto port = static_cast<std::uint16_t>(m_scenario.Member(member).clientPort);
-            endpoints.push_back({member, m_wan.GetNode(member), port});
-        }
-        endpoints = endpoints.empty() ? EndpointsOf(node) : endpoints;
-        const auto number = numberOf(node);
-        if (!m_kubernetes)
-        {
-            m_clients[number]->StartProcess(endpoints);
-            return;
-        }
-        m_kubernetes->ApiServers()[number]->SetEndpoints(endpoints);
-        m_kubernetes->StartApiServer(node);
-    };
-    return {nodes, stop, start, std::bind_front(&World::StopNode, this)};
 }
 
 /// Called by every client that begins with its load. The first one counts.
@@ -290,6 +223,8 @@ World::FollowNewcomer(const ns3::Ptr<EtcdMember>& member)
     FollowSyncs(*member);
     FollowCommits(*member);
     FollowTaken(*member);
+    FollowProcess(member);
+    m_pool.OnJoined(member);
     m_joined(member);
 }
 

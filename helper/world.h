@@ -2,6 +2,7 @@
 // From a scenario to a simulated world, and through its run.
 #pragma once
 
+#include "helper/api-server-pool.h"
 #include "helper/fault-injector.h"
 #include "helper/kubernetes-helper.h"
 #include "helper/network-conditions.h"
@@ -77,6 +78,22 @@ class World : public PlainWorld
     /// A member joins, and is about to start.
     void OnJoined(JoinObservers::Observer observer);
 
+    /// An API server has exited, has been restarted, or has joined or left the pool.
+    void OnApiServersChanged(LoadObservers::Observer observer);
+
+    using WriteObservers =
+        Observers<std::uint64_t, const kube::EtcdRequest&, const Request&, const KvReply*>;
+    /// A write of a Kubernetes API server has ended. The arguments are like those of OnRequestEnded.
+    void OnKubernetesWrite(WriteObservers::Observer observer);
+
+    const ApiServerPool& GetPool() const
+    {
+        return m_pool;
+    }
+
+    /// The client of an initial or joining API server. It is nullptr until that has started.
+    KvClient* ClientOn(const std::string& node) const;
+
     /// How long each event took to reach a watcher, by client number. Empty without watchers.
     const std::vector<std::vector<Duration>>& GetWatchDelays() const
     {
@@ -151,6 +168,12 @@ class World : public PlainWorld
     Undo StopNode(const std::string& node, bool withoutPower);
     /// For faults that restart API servers.
     RestartableApiServers ApiServersToRestart();
+    ApiServerPool::Actions PoolActions();
+    void StartInPool(const std::string& node);
+    std::vector<Endpoint> EndpointsNamed(const std::vector<std::string>& members) const;
+    std::vector<Endpoint> EndpointsOfJoining(const std::string& node) const;
+    bool AreApiServersHealthy() const;
+    void FollowProcess(const ns3::Ptr<EtcdMember>& member);
     void FollowSyncs(EtcdMember& member);
     void FollowCommits(EtcdMember& member);
     void FollowTaken(EtcdMember& member);
@@ -178,6 +201,12 @@ class World : public PlainWorld
     std::map<std::string, int> m_stoppedNodes; //!< by how many faults
     std::optional<Duration> m_loadBegin;
     NetworkConditions m_conditions;
+    LoadObservers m_apiServersChanged;
+    WriteObservers m_kubernetesWrites;
+    ApiServerPool m_pool{m_scenario, PoolActions()};
+    std::map<std::string, ns3::Ptr<KvClient>>
+        m_joinedClients;                       //!< They only get the load of others.
+    std::map<std::string, Undo> m_heldOutside; //!< Each starts the Kubernetes processes of a node.
 };
 
 } // namespace etcdlab

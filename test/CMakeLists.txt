@@ -112,6 +112,7 @@ etcdlab_script_test(Properties.RunLength system ${tests}/properties/run-length.p
 etcdlab_script_test(Properties.Invariance system ${tests}/properties/invariance.py ${program} --seeds 1-3)
 etcdlab_script_test(Properties.Readers system ${tests}/properties/readers.py ${program} --seeds 1-3)
 etcdlab_script_test(Properties.Reviews system ${tests}/properties/reviews.py ${program} --seeds 1-4)
+etcdlab_script_test(Properties.ControlPlane system ${tests}/properties/control-plane.py ${program} --seeds 1-5)
 etcdlab_script_test(Properties.Verdicts slow ${tests}/properties/verdicts.py ${program} --seeds 1-10)
 etcdlab_script_test(Properties.Capacity slow ${tests}/properties/capacity.py ${program} --seeds 1-2)
 etcdlab_script_test(Properties.SteadyState slow ${tests}/properties/steady-state.py ${program} --seeds 1-7)

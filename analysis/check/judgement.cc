@@ -13,7 +13,9 @@ Judge(const History& history,
       const DurabilityOptions& options)
 {
     Judgement judgement;
-    const auto order = CheckLinearizability(history);
+    // An unknown write could explain any response.
+    const auto order =
+        options.everyWriteRecorded ? CheckLinearizability(history) : LinearizabilityResult();
     if (order.verdict == Verdict::VIOLATION)
     {
         judgement.violations.push_back({"linearizability", Describe(order.violation)});

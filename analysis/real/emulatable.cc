@@ -87,6 +87,11 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     {
         return "flexible quorums and leader policies can only be simulated";
     }
+    if (scenario.kubernetes && scenario.kubernetes->singleProcess)
+    {
+        return "a control plane in one process can only be simulated: expected "
+               "kubernetes.single_process false";
+    }
     if (scenario.prometheus)
     {
         return "Prometheus can only be simulated: expected \"prometheus\": null";
@@ -119,6 +124,10 @@ WhyNotEmulated(const Scenario& scenario, bool apiServer)
     }
     for (const auto& fault : scenario.faults)
     {
+        if (fault.since == SINCE_PREVIOUS)
+        {
+            return "a fault that waits for the previous one can only be simulated: expected a time";
+        }
         faults.push_back(fault.type.name);
     }
     for (const auto& fault : faults)

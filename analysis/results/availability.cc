@@ -4,6 +4,7 @@
 #include "analysis/results/summary-visitor.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace etcdlab
@@ -152,16 +153,18 @@ MakeAvailability(const KubernetesResult& result)
         disruptions = api.degraded;
         availability.api = std::move(api);
     }
+    std::map<bool, std::vector<Window>> idle; // By whether it is the scheduler.
     for (const auto& lost : result.lostLocks)
     {
         if (const auto window = inRun({lost.start, lost.end}); window.Length() > Duration{0})
         {
             disruptions.push_back(window);
-            (lost.component == kube::KUBE_SCHEDULER ? availability.schedulerIdle
-                                                    : availability.controllersIdle) +=
-                TotalLength(UntilSettled({window}, availability));
+            idle[lost.component == kube::KUBE_SCHEDULER].push_back(window);
         }
     }
+    availability.schedulerIdle = TotalLength(UntilSettled(JoinedWindows(idle[true]), availability));
+    availability.controllersIdle =
+        TotalLength(UntilSettled(JoinedWindows(idle[false]), availability));
     availability.disruptions = JoinedWindows(std::move(disruptions));
     return availability;
 }
@@ -248,7 +251,10 @@ Describe(SummaryVisitor& v, Availability& a)
             h.leaseTerms);
     v.Field({"marked_down", "", "periods in which the load balancer did not use an API server"},
             h.markedDown);
-    v.Field({"liveness_restarts", "", "restarts of API servers that kept failing /livez"},
+    v.Field({"liveness_restarts",
+             "",
+             "periods from the exit of an API server until its restart, as after it kept failing "
+             "/livez"},
             h.livenessRestarts);
     v.Field({"workers", "", "number of worker nodes"}, h.workers);
     v.Derived({"nodes_not_ready", "", "number of workers that became NotReady"}, a.NodesNotReady());

@@ -51,7 +51,6 @@ ApiOutages FindApiOutages(const std::vector<kube::ApiRequest>& requests,
 Availability MakeAvailability(const KubernetesResult& result);
 
 /// Where these results could mislead.
-std::vector<Warning> KubernetesWarnings(const kube::KubernetesConfig& config,
-                                        const KubernetesResult& result);
+std::vector<Warning> KubernetesWarnings(const KubernetesResult& result);
 
 } // namespace etcdlab

@@ -164,7 +164,7 @@ RecoveryTime(const std::vector<LoggedFault>& faults, const Timelines& timelines,
     periods.insert(periods.end(), timelines.commit.begin(), timelines.commit.end());
     for (const auto& [name, timeline] : timelines.apiServers)
     {
-        periods.insert(periods.end(), timeline.begin(), timeline.end());
+        std::ranges::remove_copy_if(timeline, std::back_inserter(periods), &Period::isAbsence);
     }
     std::ranges::sort(periods, {}, [](const Period& each) { return each.time.start; });
     const auto repairs = RepairTimes(faults);
@@ -189,7 +189,9 @@ std::uint64_t
 ApiServersLost(const Timelines& timelines)
 {
     return std::ranges::count_if(timelines.apiServers, [](const auto& server) {
-        return std::ranges::any_of(server.second, IsNotRunning);
+        return std::ranges::any_of(server.second, [](const Period& period) {
+            return IsNotRunning(period) && !period.isAbsence;
+        });
     });
 }
 

@@ -190,7 +190,7 @@ IdleTimes(const KubernetesSummary& cluster, std::string_view component)
             idle.push_back({lost.start, lost.end});
         }
     }
-    return idle;
+    return JoinedWindows(std::move(idle));
 }
 
 } // namespace etcdlab

@@ -173,7 +173,7 @@ struct Outcomes
     std::string verdict; //!< of the checks: "ok" or "undecided"; empty: not judged. A violation
                          //!< leaves no results
     std::vector<std::string> undecided; //!< keys for which the check gave up
-    /// Whether writes were followed to the stores. Not for Kubernetes: then the next four are 0.
+    /// Whether writes were followed to the stores. Otherwise the next four are 0.
     bool followed = false;
     std::uint64_t surfaced = 0; //!< ambiguous puts that had an effect
     std::uint64_t acknowledged = 0;

@@ -131,6 +131,9 @@ Describe(SummaryVisitor& v, Period& p)
     v.Field({"share", "", "mean fraction of the connections that led to the leader, if any did"},
             p.share,
             OnlyIf(p.share > 0));
+    v.Field({"absent", "", "present if the API server had yet to join the cluster, or had left it"},
+            p.isAbsence,
+            OnlyIf(p.isAbsence));
     v.Field(
         {"cause", "", "index in `faults` of the fault whose start or end caused it, if one did"},
         p.cause);

@@ -38,6 +38,8 @@ struct Period
     /// The fault whose start or end made the timeline false, as an index in RunFacts::faults.
     std::optional<std::size_t> cause = {};
     bool downAtEnd = false; //!< If so, its length only shows how long the run was observed.
+    bool isAbsence =
+        false; //!< Whether an API server had yet to join, or had left. That is no outage.
     bool operator==(const Period&) const = default;
 
     /// Whether the leader could commit, and something that ran could not use it.

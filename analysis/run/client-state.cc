@@ -39,7 +39,7 @@ ClientState::ClientState(const World& world,
       m_cluster(cluster),
       m_connections(connections),
       m_changed(std::move(changed)),
-      m_names(world.GetScenario().ClientNodes())
+      m_names(world.GetScenario().AllApiServers())
 {
 }
 
@@ -109,10 +109,10 @@ ClientState::OverChannels(const ns3::Node& from, const std::vector<GrpcChannel*>
 Reach
 ClientState::OverWrites(const ns3::Node& from, const std::vector<GrpcChannel*>& channels)
 {
-    const auto writesOf = [this](const GrpcChannel* channel) {
-        const auto before = m_writesAtStart.find(channel);
+    const auto writesOf = [&atStart = m_writesAtStart[&from]](const GrpcChannel* channel) {
+        const auto before = atStart.find(channel);
         const auto all = channel->Writes();
-        return before == m_writesAtStart.end() || before->second > all ? all : all - before->second;
+        return before == atStart.end() || before->second > all ? all : all - before->second;
     };
     auto used = channels;
     std::erase_if(used, [&writesOf](const auto* channel) { return writesOf(channel) == 0; });
@@ -167,7 +167,8 @@ ClientState::BeginLoad()
         {
             for (const auto* channel : server->GetChannels())
             {
-                m_writesAtStart[channel] = channel->Writes();
+                m_writesAtStart[ns3::PeekPointer(server->Setup().node)][channel] =
+                    channel->Writes();
             }
         }
     }
@@ -190,15 +191,22 @@ ClientState::Update(bool allChanged)
     for (std::size_t i = 0; i < m_names.size(); ++i)
     {
         auto& reach = m_apiServers[m_names[i]] = {0, OutageReason::NOT_RUNNING};
+        if (!m_world.GetPool().Has(m_names[i]))
+        {
+            continue;
+        }
         if (kubernetes == nullptr)
         {
-            if (const auto& client = *m_world.GetClients()[i]; client.IsRunning())
+            if (const auto& client = *m_world.ClientOn(m_names[i]); client.IsRunning())
             {
                 reach = AfterCluster(OverChannels(*client.GetNode(), client.GetChannels()));
             }
         }
-        else if (const auto& server = *kubernetes->ApiServers()[i];
-                 server.IsRunning() && !kubernetes->IsNodeStopped(m_names[i]))
+        else if (const auto& server = *kubernetes->ApiServers()[i]; !server.IsRunning())
+        {
+            m_writesAtStart.erase(ns3::PeekPointer(server.Setup().node)); // Its channels are gone.
+        }
+        else if (!kubernetes->IsNodeStopped(m_names[i]))
         {
             reach = AfterCluster(OfApiServer(server));
         }

@@ -63,7 +63,9 @@ class ClientState
     std::unordered_map<const GrpcChannel*, Reach> m_known;
     /// Kubernetes API servers whose channels all work, and have not changed.
     std::set<const ns3::Node*> m_steady;
-    std::unordered_map<const GrpcChannel*, std::uint64_t> m_writesAtStart;
+    /// By the node of an API server, and then by channel.
+    std::map<const ns3::Node*, std::unordered_map<const GrpcChannel*, std::uint64_t>>
+        m_writesAtStart;
     Lifetime m_life;
 };
 

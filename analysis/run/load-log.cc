@@ -71,7 +71,7 @@ LoadLog::Update()
     {
         return;
     }
-    const auto nodes = m_world.GetScenario().ClientNodes();
+    const auto nodes = m_world.GetScenario().AllApiServers();
     const auto& servers = kubernetes->ApiServers();
     for (std::size_t i = 0; i < servers.size(); ++i)
     {

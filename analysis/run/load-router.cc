@@ -26,10 +26,10 @@ LoadRouter::AppliesTo(const Scenario& scenario)
 LoadRouter::LoadRouter(World& world, const TimelineObserver& timelines)
     : m_world(world),
       m_timelines(timelines),
-      m_nodes(world.GetScenario().ClientNodes())
+      m_nodes(world.GetScenario().AllApiServers())
 {
     world.OnBegin([this] {
-        for (std::size_t i = 0; i < m_nodes.size(); ++i)
+        for (std::size_t i = 0; i < m_world.GetClients().size(); ++i)
         {
             m_world.GetClients()[i]->SetRouter([this, i]() -> KvClient& { return SenderFor(i); });
         }
@@ -39,20 +39,20 @@ LoadRouter::LoadRouter(World& world, const TimelineObserver& timelines)
 KvClient&
 LoadRouter::SenderFor(std::size_t client)
 {
-    const auto& clients = m_world.GetClients();
-    auto& own = *clients[client];
-    if (m_timelines.OutageSoFar(m_nodes[client]) < MARKED_DOWN_AFTER)
+    const auto& pool = m_world.GetPool();
+    auto& own = *m_world.GetClients()[client];
+    if (pool.Has(m_nodes[client]) && m_timelines.OutageSoFar(m_nodes[client]) < MARKED_DOWN_AFTER)
     {
         return own;
     }
-    for (std::size_t tried = 0; tried < clients.size(); ++tried)
+    for (std::size_t tried = 0; tried < m_nodes.size(); ++tried)
     {
-        const auto other = m_turn++ % clients.size();
-        if (m_timelines.ShareAt(m_nodes[other], Now()) > 0)
+        const auto& other = m_nodes[m_turn++ % m_nodes.size()];
+        if (pool.Has(other) && m_timelines.ShareAt(other, Now()) > 0)
         {
             // Health checks would go on using its connections, so that keepalive finds the dead ones.
             std::ranges::for_each(own.GetChannels(), &GrpcChannel::PingWithoutCalls);
-            return *clients[other];
+            return *m_world.ClientOn(other);
         }
     }
     return own;

@@ -7,8 +7,8 @@
 namespace etcdlab
 {
 
-/// If an API server has been down or wholly unable to write for some time, the others that work get its
-/// requests in turn. Make it before the world runs.
+/// If an API server has left, or has been down or wholly unable to write for some time, the others that work
+/// get its requests in turn. Make it before the world runs.
 class LoadRouter
 {
   public:

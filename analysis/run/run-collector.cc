@@ -95,7 +95,7 @@ CollectKubernetes(const World& world, RunResult& result)
     for (const auto& server : kubernetes->ApiServers())
     {
         const auto& log = server->Log();
-        const auto node = world.GetScenario().ClientNodes()[server->Setup().number];
+        const auto node = world.GetScenario().AllApiServers()[server->Setup().number];
         for (const auto& each : log.EtcdRequests())
         {
             result.requests.push_back(RecordOf(each, node));

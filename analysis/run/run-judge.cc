@@ -8,6 +8,7 @@
 #include "model/simulator/clock.h"
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <tuple>
 
@@ -80,20 +81,37 @@ LoggedStoreOf(const EtcdMember& member, const World& world)
 RunJudge::RunJudge(World& world)
     : m_world(world)
 {
-    world.OnRequestEnded(
-        [this](auto client, const auto& record, const auto& request, const KvReply* answer) {
-            check::Record(m_history,
-                          client,
-                          record,
-                          request,
-                          answer != nullptr ? &answer->response : nullptr,
-                          answer != nullptr ? answer->incarnation : 0);
-        });
+    world.OnRequestEnded(std::bind_front(&RunJudge::Record, this));
+    world.OnKubernetesWrite([this](auto server,
+                                   const kube::EtcdRequest& write,
+                                   const auto& request,
+                                   const KvReply* answer) {
+        RequestRecord record;
+        record.start = write.start;
+        record.end = write.end;
+        record.member = write.member;
+        record.outcome = write.outcome;
+        Record(server, record, request, answer);
+    });
     world.OnWatch([this](auto client, const WatchNews& news) {
         Follow(m_watches[{client, news.watcher}],
                "watch " + std::to_string(news.watcher) + " of client " + std::to_string(client),
                news);
     });
+}
+
+void
+RunJudge::Record(std::uint64_t client,
+                 const RequestRecord& record,
+                 const Request& request,
+                 const KvReply* answer)
+{
+    check::Record(m_history,
+                  client,
+                  record,
+                  request,
+                  answer != nullptr ? &answer->response : nullptr,
+                  answer != nullptr ? answer->incarnation : 0);
 }
 
 std::size_t
@@ -179,7 +197,7 @@ RunJudge::Complete(Outcomes& outcomes, const check::Judgement& judgement) const
 {
     outcomes.verdict = judgement.undecided.empty() ? "ok" : "undecided";
     outcomes.undecided = judgement.undecided;
-    outcomes.followed = !m_world.GetScenario().kubernetes;
+    outcomes.followed = true;
     outcomes.surfaced = judgement.durability.surfaced;
     outcomes.acknowledged = judgement.durability.acknowledged;
     outcomes.lost = judgement.durability.lost;
@@ -200,12 +218,12 @@ RunJudge::Complete(Outcomes& outcomes, const check::Judgement& judgement) const
 void
 RunJudge::AddStores(std::vector<check::ClusterLog>& clusters) const
 {
-    const bool kubernetes = m_world.GetScenario().kubernetes.has_value();
+
     for (const auto& member : m_world.GetMembers())
     {
-        if (!member->HasStarted() || (kubernetes && !member->IsRunning()))
+        if (!member->HasStarted())
         {
-            continue; // Kubernetes compacts the stores, but not that of a member that is down
+            continue;
         }
         const auto* belongs = Furthest().GetMembers().Find(member->GetMemberId());
         auto& stores = clusters[member->GetCluster()].stores;

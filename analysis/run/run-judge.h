@@ -54,6 +54,10 @@ class RunJudge
             resumes; //!< it asks for what happened from here on, and has no answer yet
     };
 
+    void Record(std::uint64_t client,
+                const RequestRecord& record,
+                const Request& request,
+                const KvReply* answer);
     void Follow(Watch& watch, const std::string& name, const WatchNews& news) const;
     std::size_t ClusterOf(const std::string& member) const;
     const EtcdMember& Furthest() const;

@@ -117,7 +117,12 @@ Settler::Look()
 void
 Settler::NoteChanges()
 {
-    if (Now() <= m_world.GetLoadBegin().value() + m_scenario.LastScheduledEvent())
+    const bool hasOpenSteps = m_world.GetFaults() != nullptr && m_world.GetFaults()->HasOpenSteps();
+    if (hasOpenSteps)
+    {
+        m_lastProgress = std::max(m_lastProgress, Now());
+    }
+    if (hasOpenSteps || Now() <= m_world.GetLoadBegin().value() + m_scenario.LastScheduledEvent())
     {
         m_requestsAtLastEvent = RequestsSoFar();
     }
@@ -143,6 +148,16 @@ Settler::NoteKubernetes()
 {
     const auto& cluster = *m_world.GetKubernetes()->GetCluster();
     const auto history = cluster.History();
+    // An API server that waits for its restart may succeed if anything has changed since it last tried.
+    const auto tried = m_world.GetKubernetes()->FirstFailedStart();
+    if (tried < m_lastFault)
+    {
+        m_lastProgress = std::max(m_lastProgress, Now());
+    }
+    if (tried < m_timelines.LastChange())
+    {
+        m_lastChange = std::max(m_lastChange, Now());
+    }
     for (const auto& term : history.leaseTerms)
     {
         const auto last = term.end.value_or(term.working.value_or(term.acquired));

@@ -146,6 +146,7 @@ TimelineObserver::TimelineObserver(World& world)
     world.OnJoined(m_life.Guard([this](const auto& member) { Follow(member); }));
     world.OnLoad(m_life.Guard([this] { OnLoad(); }));
     world.OnFault(m_life.Guard([this](const FaultRecord&) { OnPathsChanged(); }));
+    world.OnApiServersChanged(m_life.Guard([this] { OnPathsChanged(); }));
     world.GetWan().OnPathsChanged(m_life.Guard([this] { OnPathsChanged(); }));
 }
 
@@ -358,6 +359,11 @@ TimelineObserver::Finish(const std::vector<Reign>& reigns, Duration end, Window 
     for (auto& [name, track] : m_apiServers)
     {
         timelines.apiServers[name] = track.Finish(timelines.end, faults, lastHorizon);
+        for (auto& period : timelines.apiServers[name])
+        {
+            period.isAbsence =
+                m_world.GetPool().WasAbsent(name, period.time.start, period.time.end);
+        }
     }
     for (auto& [site, track] : m_kubelets)
     {

@@ -54,7 +54,7 @@ CheckStacked(const TopologyConfig& topology, const Document& document)
     {
         const auto& name = topology.apiServers[i];
         const auto at = Below("/topology/api_servers", std::to_string(i));
-        if (!Contains(topology.members, name))
+        if (!Contains(topology.members, name) && !Contains(topology.joining, name))
         {
             document.Fail(at,
                           "in a stacked topology, API servers run on the members' nodes (null "
@@ -65,6 +65,13 @@ CheckStacked(const TopologyConfig& topology, const Document& document)
         {
             document.Fail(at, "API server " + name + " is given twice");
         }
+    }
+    if (!seen.empty() && std::ranges::none_of(topology.members, [&seen](const auto& name) {
+            return seen.contains(name);
+        }))
+    {
+        document.Fail("/topology/api_servers",
+                      Mismatch("an API server on an initial member", "only joining members"));
     }
 }
 

@@ -164,7 +164,9 @@ class Checker
                  "etcd refuses an election timeout above " + Format(MAX_ELECTION_TIMEOUT) +
                      ", found " + Format(member.electionTimeout));
         }
-        if (member.readyzInterval > Duration{0} && !member.Version().readyz)
+        // A distribution presets the probe for the versions that have it.
+        if (member.readyzInterval > Duration{0} && !member.Version().readyz &&
+            !m_scenario.distribution)
         {
             Fail(Below(at, "readyz_interval"),
                  "/readyz needs an etcd version newer than " + member.version);
@@ -518,17 +520,19 @@ class Checker
     void CheckSnapshots() const
     {
         const auto& faults = m_scenario.faults;
-        const auto time = [](const FaultConfig& fault) {
-            return std::pair(fault.since != "warmup", fault.at);
-        };
+        const auto starts = NominalStarts(faults);
+        auto firstSaved = std::optional<NominalStart>();
+        for (const auto i : InOrder(faults))
+        {
+            if (!firstSaved && HasEffect(faults[i].type.name, {FaultEffect::SAVES_SNAPSHOT}))
+            {
+                firstSaved = starts[i];
+            }
+        }
         for (std::size_t i = 0; i < faults.size(); ++i)
         {
-            const auto saved = [&](const FaultConfig& other) {
-                return HasEffect(other.type.name, {FaultEffect::SAVES_SNAPSHOT}) &&
-                       time(other) <= time(faults[i]);
-            };
             if (HasEffect(faults[i].type.name, {FaultEffect::RESTORES_SNAPSHOT}) &&
-                std::none_of(faults.begin(), faults.end(), saved))
+                (!firstSaved || starts[i] < *firstSaved))
             {
                 Fail(Below("/faults", std::to_string(i)),
                      "there is no snapshot to restore at this time: expected an earlier fault of "

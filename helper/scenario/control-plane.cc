@@ -2,6 +2,7 @@
 #include "helper/scenario/control-plane.h"
 
 #include "model/base/contains.h"
+#include "model/fault/fault-checks.h"
 
 #include <algorithm>
 
@@ -49,11 +50,9 @@ StatedLeaseHolder(const Scenario& scenario, const std::string& leader)
 {
     const auto nodes = scenario.ClientNodes();
     auto holder = scenario.kubernetes ? scenario.kubernetes->leaderElection.holder : "";
-    auto faults = scenario.faults;
-    std::stable_sort(
-        faults.begin(), faults.end(), [](const auto& a, const auto& b) { return a.at < b.at; });
-    for (const auto& fault : faults)
+    for (const auto i : InOrder(scenario.faults))
     {
+        const auto& fault = scenario.faults[i];
         holder = holder.empty() ? AffectedNode(fault, nodes, scenario.topology, leader) : holder;
     }
     return holder;
@@ -62,12 +61,23 @@ StatedLeaseHolder(const Scenario& scenario, const std::string& leader)
 std::vector<std::string>
 ControlPlaneNodes(const Scenario& scenario, const std::string& leader)
 {
-    auto nodes = scenario.ClientNodes();
+    auto nodes = scenario.AllApiServers();
     const auto stated = StatedLeaseHolder(scenario, leader);
     const auto holder = stated.empty() ? leader : stated; // The order of the names does not matter.
     std::stable_partition(
         nodes.begin(), nodes.end(), [&holder](const auto& node) { return node == holder; });
     return nodes;
+}
+
+bool
+LeavesWithItsMember(const Scenario& scenario, const std::string& node)
+{
+    const auto givesEndpoints = [&node](const FaultConfig& fault) {
+        return fault.Find<std::vector<std::string>>("endpoints") &&
+               (fault.Target().empty() || fault.Target() == node);
+    };
+    return Contains(scenario.AllApiServers(), node) &&
+           std::ranges::none_of(scenario.faults, givesEndpoints);
 }
 
 bool

@@ -18,6 +18,9 @@ std::string StatedLeaseHolder(const Scenario& scenario, const std::string& leade
 /// virtual IP. That is StatedLeaseHolder, or else the leader's node.
 std::vector<std::string> ControlPlaneNodes(const Scenario& scenario, const std::string& leader);
 
+/// Whether removing this member also removes an API server on its node. One that a fault gives other endpoints stays.
+bool LeavesWithItsMember(const Scenario& scenario, const std::string& node);
+
 /// Whether a probe measures the API's availability. Without a reason, it would only add load.
 bool ProbesApi(const Scenario& scenario);
 

@@ -13,25 +13,50 @@ namespace etcdlab
 namespace
 {
 
-/// All of them run etcd on the control-plane nodes. The keys under `kubernetes` apply only if the scenario has it.
-const std::map<std::string, const char*>&
+struct Distribution
+{
+    /// A part of a scenario. The keys under `kubernetes` apply only if the scenario has that block.
+    const char* defaults;
+    /// Its release of etcd by version of Kubernetes, where that is not kubeadm's.
+    std::map<std::string, std::string> etcdOf = {};
+};
+
+/// All of them run etcd on the control-plane nodes.
+const std::map<std::string, Distribution>&
 Distributions()
 {
-    static const std::map<std::string, const char*> all = {
+    static const std::map<std::string, Distribution> all = {
         // cmd/kubeadm/app/phases/etcd/local.go. etcdlab's probes and leases are kubeadm's.
-        {"kubeadm", R"({"member": {"snapshot_count": 10000}})"},
-        // k3s, pkg/etcd/etcd.go. The API server is no pod, so no kubelet probes it.
-        {"k3s", R"({"member": {"heartbeat_interval": "500ms", "election_timeout": "5s"},
-                    "kubernetes": {"leader_election": {"preset": "k3s"},
-                                   "api_server": {"readyz_interval": "0s", "livez_interval": "0s"}}})"},
-        // It starts etcd with k3s' code, and has kubeadm's liveness probe (rke2, pkg/podtemplate).
-        {"rke2", R"({"member": {"heartbeat_interval": "500ms", "election_timeout": "5s"}})"},
-        // cluster-kube-apiserver-operator: pod.yaml, whose liveness probe excludes etcd, and defaultconfig.yaml.
-        // library-go: observe_etcd_endpoints.go. openshift/api: types_etcd.go.
-        {"openshift", R"({"member": {"quota_backend_bytes": "8GiB"}, "client": {"endpoints": "all"},
-                          "kubernetes": {"leader_election": {"preset": "openshift"},
-                                         "api_server": {"readyz_interval": "5s", "livez_interval": "0s", "seats": 4000,
-                                                        "etcd_check_timeout": "9s", "shutdown_delay": "70s"}}})"}};
+        {"kubeadm", {R"({
+            "member": {"snapshot_count": 10000, "readyz_interval": "1s", "watch_progress_notify_interval": "5s"}})"}},
+        // k3s: pkg/etcd/etcd.go, pkg/executor/embed/embed.go. The API server is no pod, so no kubelet probes it.
+        // The agents' load balancers follow their tunnels (pkg/agent/loadbalancer).
+        {"k3s", {R"({
+            "member": {"heartbeat_interval": "500ms", "election_timeout": "5s", "drain_clients": true},
+            "kubernetes": {"single_process": true, "leader_election": {"preset": "k3s"},
+                           "load_balancer": {"checks_etcd": false},
+                           "api_server": {"readyz_interval": "0s", "livez_interval": "0s"}}})"}},
+        // It has k3s' etcd and agents, and kubeadm's liveness probe (rke2: pkg/podtemplate, scripts/version.sh).
+        {"rke2",
+         {R"({
+            "member": {"heartbeat_interval": "500ms", "election_timeout": "5s", "drain_clients": true},
+            "kubernetes": {"load_balancer": {"checks_etcd": false}}})",
+          {{"1.33", "3.6.14"}, {"1.34", "3.6.14"}, {"1.35", "3.6.14"}, {"1.36", "3.6.14"}}}},
+        // The operators' pod.yaml, defaultconfig.yaml and kubeconfig-cm.yaml. Since 4.18, no probe checks etcd.
+        // machine-config-operator: haproxy-haproxy.yaml. library-go: observe_etcd_endpoints.go. api: types_etcd.go.
+        {"openshift", {R"({
+            "member": {"quota_backend_bytes": "8GiB"}, "client": {"endpoints": "all"},
+            "kubernetes": {"leader_election": {"preset": "openshift"},
+                           "load_balancer": {"checks_etcd": false, "for_components": true,
+                                             "check_interval": "5s", "rise": 1},
+                           "controller_manager": {"api_rate": "150/s", "api_burst": 300},
+                           "api_server": {"readyz_interval": "0s", "livez_interval": "0s", "seats": 4000,
+                                          "etcd_check_timeout": "9s", "shutdown_delay": "70s",
+                                          "etcd_retries": 5, "local_endpoint": true}}})"}},
+        // Talos 1.14: constants.go, system/services/etcd.go, k8stemplates/apiserver.go. KubePrism checks only TCP.
+        {"talos", {R"({
+            "member": {"version": "3.7.1", "watch_progress_notify_interval": "5s", "drain_clients": true},
+            "kubernetes": {"load_balancer": {"checks_etcd": false, "for_components": true}}})"}}};
     return all;
 }
 
@@ -60,7 +85,7 @@ TextAt(const nlohmann::json& scenario, const char* pointer)
     return value.is_string() ? value.get<std::string>() : "";
 }
 
-/// Give a scenario the release of etcd that kubeadm installs with a version of Kubernetes, or with the
+/// Give a scenario the release of etcd that its distribution installs with a version of Kubernetes, or with the
 /// nearest one that is modelled or listed here.
 void
 FollowKubernetesVersion(nlohmann::json& scenario, const std::string& text)
@@ -80,7 +105,10 @@ FollowKubernetesVersion(nlohmann::json& scenario, const std::string& text)
     const auto version = NearestVersion(text, known).value_or("");
     if (etcdOf.contains(version) && HasEtcdOfKubernetes(scenario, version))
     {
-        GiveOmitted(scenario["member"], {{"version", etcdOf.at(version)}});
+        const auto own = Distributions().find(TextAt(scenario, "/distribution"));
+        const bool differs = own != Distributions().end() && own->second.etcdOf.contains(version);
+        GiveOmitted(scenario["member"],
+                    {{"version", (differs ? own->second.etcdOf : etcdOf).at(version)}});
     }
 }
 
@@ -92,7 +120,7 @@ DefaultsOfDistribution(const std::string& name)
     auto defaults = nlohmann::json::object();
     if (Distributions().contains(name))
     {
-        defaults = DecodeJson(Distributions().at(name));
+        defaults = DecodeJson(Distributions().at(name).defaults);
         defaults["topology"]["type"] = "stacked";
     }
     return defaults;

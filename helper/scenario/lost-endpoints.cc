@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "helper/scenario/lost-endpoints.h"
 
+#include "helper/scenario/control-plane.h"
 #include "model/base/contains.h"
 #include "model/fault/fault-checks.h"
 
@@ -17,6 +18,10 @@ namespace
 std::string
 MomentOf(const FaultConfig& fault)
 {
+    if (fault.since == SINCE_PREVIOUS)
+    {
+        return "the step " + fault.type.name;
+    }
     return Format(fault.at) + (fault.since == "warmup" ? " of the warm-up" : "");
 }
 
@@ -25,7 +30,8 @@ class EndpointHistory
 {
   public:
     explicit EndpointHistory(const Scenario& scenario)
-        : m_scope(scenario.Faultable())
+        : m_scenario(scenario),
+          m_scope(scenario.Faultable())
     {
         const auto endpoints = scenario.Endpoints();
         const bool proxied = endpoints == "proxy" && scenario.proxy;
@@ -55,6 +61,16 @@ class EndpointHistory
             {
                 m_known.erase(node); // nobody asks there any more
             }
+        }
+        if (HasEffect(type, {FaultEffect::ADDS_MEMBER}) &&
+            Contains(m_scenario.AllApiServers(), fault.Target()))
+        {
+            m_known[fault.Target()] = {fault.Target()};
+        }
+        if (HasEffect(type, {FaultEffect::REMOVES_MEMBER}) && m_known.size() > 1 &&
+            LeavesWithItsMember(m_scenario, fault.Target()))
+        {
+            m_known.erase(fault.Target());
         }
         if (HasEffect(type, {FaultEffect::RESTARTS_MEMBER}))
         {
@@ -151,6 +167,7 @@ class EndpointHistory
         }
     }
 
+    const Scenario& m_scenario;
     FaultScope m_scope;
     std::size_t m_struck = 0;
     bool m_isNewCluster = false;     //!< If so, members of the old one may still run.

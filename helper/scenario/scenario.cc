@@ -2,6 +2,7 @@
 #include "helper/scenario/scenario.h"
 
 #include "model/base/contains.h"
+#include "model/fault/fault-checks.h"
 #include "model/workload/workload.h"
 
 #include <algorithm>
@@ -85,9 +86,10 @@ Scenario::LastScheduledEvent() const
 {
     constexpr Duration none{0};
     auto last = randomFaults ? randomFaults->until + randomFaults->forMax : none;
-    for (const auto& fault : faults)
+    const auto starts = NominalStarts(faults);
+    for (std::size_t i = 0; i < faults.size(); ++i)
     {
-        last = std::max(last, fault.at + fault.Lasts().value_or(none));
+        last = std::max(last, starts[i].at + faults[i].Lasts().value_or(none));
     }
     for (const auto& [flowName, flow] : background)
     {
@@ -205,7 +207,22 @@ Scenario::AllMembers() const
 std::vector<std::string>
 Scenario::ClientNodes() const
 {
-    return TopologyRegistry::Make(topology.type)->ClientNodes(topology);
+    auto nodes = TopologyRegistry::Make(topology.type)->ClientNodes(topology);
+    std::erase_if(nodes, [this](const auto& node) { return Contains(topology.joining, node); });
+    return nodes;
+}
+
+std::vector<std::string>
+Scenario::AllApiServers() const
+{
+    auto nodes = ClientNodes();
+    if (TopologyRegistry::Make(topology.type)->MembersAreLocal())
+    {
+        std::ranges::copy_if(topology.joining, std::back_inserter(nodes), [this](const auto& node) {
+            return topology.apiServers.empty() || Contains(topology.apiServers, node);
+        });
+    }
+    return nodes;
 }
 
 const MemberConfig&

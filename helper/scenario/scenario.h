@@ -104,7 +104,7 @@ struct Scenario
     /// Whether it has faults, or a network that changes.
     bool HasScheduledEvents() const;
     /// When the last of them has happened, counted from the start of the measured load. A fault that
-    /// counts from the warm-up may be over earlier.
+    /// counts from the warm-up may be over earlier, and a step later (FaultInjector::HasOpenSteps).
     Duration LastScheduledEvent() const;
     /// Whether its load goes on as it begins: it has no faults, Kubernetes cluster or logged
     /// requests, and its network does not change.
@@ -122,8 +122,10 @@ struct Scenario
     std::vector<std::string> Nodes() const;
     /// The names of the initial members and of those that may join.
     std::vector<std::string> AllMembers() const;
-    /// The nodes on which clients run.
+    /// The nodes of the initial API servers, on which the clients run.
     std::vector<std::string> ClientNodes() const;
+    /// ClientNodes, followed by the joining members that bring an API server.
+    std::vector<std::string> AllApiServers() const;
     /// The settings of one member.
     const MemberConfig& Member(const std::string& name) const;
     /// What `client.endpoints` means in this scenario: "all", "local" or "proxy".
@@ -182,7 +184,7 @@ Describe(Visitor& v, Scenario& c)
             c.distribution,
             {.help = "The Kubernetes distribution whose defaults apply to the topology, the "
                      "members and the key kubernetes. If null, etcd's own apply",
-             .choices = {"kubeadm", "k3s", "rke2", "openshift"},
+             .choices = {"kubeadm", "k3s", "rke2", "openshift", "talos"},
              .unwrittenIfUnset = true});
     v.Field("seed",
             c.seed,

@@ -28,7 +28,7 @@ struct TopologyConfig
     std::vector<std::string> members = {"e1", "e2", "e3"};
     /// Members that are not in the cluster at first. A fault of type "add-member" can add them.
     std::vector<std::string> joining = {};
-    /// The API servers' nodes. When stacked, these are members; empty: all of them.
+    /// The API servers' nodes. When stacked, these are initial or joining members; empty: all of them.
     std::vector<std::string> apiServers = {"api"};
     /// The nodes that stand in each site. A node stands in one site or in none.
     std::map<std::string, std::vector<std::string>> sites = {};
@@ -92,7 +92,8 @@ Describe(Visitor& v, TopologyConfig& c)
     v.Field("joining",
             c.joining,
             {.help = "Names of members that are not in the initial cluster and can be added by "
-                     "add-member faults. Clients and proxies do not use them initially",
+                     "add-member faults. Clients and proxies do not use them initially. In a "
+                     "stacked topology, each brings an API server, unless api_servers omits it",
              .max = MAX_CLUSTER_SIZE,
              .kind = "member"});
     v.Field("api_servers",

@@ -10,15 +10,32 @@
 namespace etcdlab
 {
 
+std::vector<NominalStart>
+NominalStarts(const std::vector<FaultConfig>& faults)
+{
+    std::vector<NominalStart> starts;
+    NominalStart lastEnd;
+    for (const auto& fault : faults)
+    {
+        auto start =
+            fault.since == SINCE_PREVIOUS ? lastEnd : NominalStart{fault.since != "warmup"};
+        start.at += fault.at;
+        starts.push_back(start);
+        // The `for` of an operation only limits its retries.
+        const bool lasts = !TraitsOf(fault.type.name).ending.empty();
+        lastEnd = {start.isInLoad,
+                   start.at + (lasts ? fault.Lasts().value_or(Duration{0}) : Duration{0})};
+    }
+    return starts;
+}
+
 std::vector<std::size_t>
 InOrder(const std::vector<FaultConfig>& faults)
 {
     std::vector<std::size_t> order(faults.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    std::stable_sort(order.begin(), order.end(), [&faults](auto a, auto b) {
-        const auto inLoad = [&](auto i) { return faults[i].since != "warmup"; };
-        return std::pair(inLoad(a), faults[a].at) < std::pair(inLoad(b), faults[b].at);
-    });
+    std::ranges::stable_sort(
+        order, {}, [starts = NominalStarts(faults)](auto i) { return starts[i]; });
     return order;
 }
 

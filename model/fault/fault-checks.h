@@ -9,6 +9,16 @@
 namespace etcdlab
 {
 
+/// When a fault would begin if the cluster needed no time to settle between steps.
+struct NominalStart
+{
+    bool isInLoad = true; //!< Otherwise it counts from the warm-up.
+    Duration at{0};
+    auto operator<=>(const NominalStart&) const = default;
+};
+
+std::vector<NominalStart> NominalStarts(const std::vector<FaultConfig>& faults);
+
 /// Check one fault: its type, its settings, and whether it can strike here. Nothing if it is valid.
 std::optional<FaultProblem> CheckFault(const FaultConfig& config, const FaultScope& scope);
 

@@ -24,12 +24,15 @@ TurnsNodesOff(std::string_view type)
     return HasEffect(type, {FaultEffect::STOPS_NODE});
 }
 
+/// The `since` of a step: a fault that waits until the one before it has ended and the cluster has settled.
+inline constexpr const char* SINCE_PREVIOUS = "previous";
+
 /// One fault: what happens, and when.
 struct FaultConfig
 {
     Duration at{0};             //!< when it strikes, counted as `since` says
     PolicyConfig type = {};     //!< a registered type: "crash", "partition", …
-    std::string since = "load"; //!< or "warmup"
+    std::string since = "load"; //!< or "warmup", or SINCE_PREVIOUS
 
     /// A setting of its type. Nothing if it is unset.
     template <class T>
@@ -80,24 +83,18 @@ struct RandomFaultsConfig
 
 template <class Visitor>
 void
-DescribeSince(Visitor& v, std::string& since)
-{
-    v.Field("since",
-            since,
-            {.help = "Where time zero is for faults. load is the first measured request, and "
-                     "warmup is the first warm-up request",
-             .choices = {"load", "warmup"}});
-}
-
-template <class Visitor>
-void
 Describe(Visitor& v, FaultConfig& c)
 {
     v.Field("at",
             c.at,
             {.help = "When the fault is injected, counted from the point that since specifies",
              .max = LONGEST_FAULT});
-    DescribeSince(v, c.since);
+    v.Field("since",
+            c.since,
+            {.help = "Where time zero is for at. load is the first measured request, and warmup is "
+                     "the first warm-up request. previous is when the fault before it in the list "
+                     "has ended and the cluster has settled",
+             .choices = {"load", "warmup", SINCE_PREVIOUS}});
     v.Policy("type", c.type, {.help = "The type of the fault", .kind = "fault"});
 }
 
@@ -121,7 +118,11 @@ Describe(Visitor& v, RandomFaultsConfig& c)
         "from", c.from, {.help = "Start of the period in which faults are injected", .max = 1e15});
     v.Field(
         "until", c.until, {.help = "End of the period in which faults are injected", .max = 1e15});
-    DescribeSince(v, c.since);
+    v.Field("since",
+            c.since,
+            {.help = "Where time zero is for faults. load is the first measured request, and "
+                     "warmup is the first warm-up request",
+             .choices = {"load", "warmup"}});
     v.Field("keep_quorum",
             c.keepQuorum,
             {.help = "Whether to skip a fault that, together with the active faults, would affect "

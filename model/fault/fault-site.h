@@ -40,6 +40,12 @@ class FaultSite
     /// Whether there is such a process, running or not. A joining member exists once it is added.
     virtual bool Exists(const std::string& process) const = 0;
 
+    /// Whether everything works that no fault keeps down. It is asked once a second while a step waits.
+    virtual bool IsHealthy()
+    {
+        return !Leader().empty();
+    }
+
     /// Called with the result of a request: "ok", or the error.
     using Answer = std::function<void(const std::string&)>;
 

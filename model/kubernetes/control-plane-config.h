@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The settings of leader election, the control-plane endpoint and the node controller.
+// The settings of leader election, the control-plane endpoint and the controllers.
 #pragma once
 
 #include "model/base/knob.h"
@@ -33,12 +33,6 @@ struct LeaderElectionConfig
 
     auto operator<=>(const LeaderElectionConfig&) const = default;
 
-    /// ReleaseOnCancel, of OpenShift's scheduler.
-    bool ReleasesAtShutdown(bool ofScheduler) const
-    {
-        return ofScheduler && preset == "openshift";
-    }
-
     /// @param ofScheduler false: those of the controller manager
     LeaseTimers Timers(bool ofScheduler = false) const
     {
@@ -67,6 +61,8 @@ struct LoadBalancerConfig
     bool closeConnections = false;
     Duration takeover = std::chrono::milliseconds(3600);
     std::optional<bool> preempt = {};
+    bool checksEtcd = true;
+    bool forComponents = false;
 
     auto operator<=>(const LoadBalancerConfig&) const = default;
 
@@ -76,12 +72,21 @@ struct LoadBalancerConfig
     }
 };
 
+/// The rate limit of each controller's API requests.
+struct ControllerManagerConfig
+{
+    double apiRate = 20; //!< Per second.
+    std::uint64_t apiBurst = 30;
+
+    auto operator<=>(const ControllerManagerConfig&) const = default;
+};
+
 struct NodeControllerConfig
 {
     std::optional<Duration> gracePeriod; //!< If unset, that of the Kubernetes version.
     Duration toleration = std::chrono::seconds(300);
     double evictionRate = 0.1;
-    bool zones = true;
+    bool zones = false;
 
     auto operator<=>(const NodeControllerConfig&) const = default;
 };
@@ -91,15 +96,15 @@ void
 Describe(Visitor& v, LeaderElectionConfig& c)
 {
     constexpr double HOUR = 3600e9;
-    v.Field("preset",
-            c.preset,
-            {.help =
-                 "Defaults for the three timers. kubeadm and k3s have 15s, 10s and 2s. openshift "
-                 "has 137s, 107s and 26s for the scheduler, and 15s, 12s and 3s for the "
-                 "controller manager, and its scheduler releases its lease at a shutdown. The key "
-                 "distribution also sets etcd's timeouts and the probes",
-             .source = "Kubernetes' defaults; OpenShift's operators",
-             .choices = {"kubeadm", "k3s", "openshift"}});
+    v.Field(
+        "preset",
+        c.preset,
+        {.help =
+             "Defaults for the three timers. kubeadm and k3s have 15s, 10s and 2s. openshift "
+             "has 137s, 107s and 26s for the scheduler, and 15s, 12s and 3s for the "
+             "controller manager. The key distribution also sets etcd's timeouts and the probes",
+         .source = "Kubernetes' defaults; OpenShift's operators",
+         .choices = {"kubeadm", "k3s", "openshift"}});
     v.Field("lease_duration",
             c.leaseDuration,
             {.help = "How long a standby must see the lease unchanged before it takes over. If "
@@ -134,9 +139,9 @@ Describe(Visitor& v, LoadBalancerConfig& c)
 {
     v.Field("type",
             c.type,
-            {.help = "health-checks spreads connections over the API servers that pass /healthz, "
-                     "or /readyz with a shutdown_delay. "
-                     "virtual-ip sends all of them to one node, and moves the address if it fails",
+            {.help =
+                 "health-checks spreads connections over the API servers that pass their checks. "
+                 "virtual-ip sends all of them to one node, and moves the address if it fails",
              .choices = {"health-checks", "virtual-ip"}});
     v.Field("check_interval",
             c.checkInterval,
@@ -174,6 +179,33 @@ Describe(Visitor& v, LoadBalancerConfig& c)
                      "for takeover, which breaks all connections again. By default it does",
              .source = "keepalived in kubeadm's docs/ha-considerations.md",
              .unwrittenIfUnset = true});
+    v.Field("checks_etcd",
+            c.checksEtcd,
+            {.help = "Whether an API server fails the checks while it cannot read from etcd. If "
+                     "false, they only show that it runs",
+             .source = "/healthz and /readyz, except in OpenShift since 4.18"});
+    v.Field("for_components",
+            c.forComponents,
+            {.help = "Whether the scheduler and the controller manager also connect through it. If "
+                     "false, they use only the API server on their node",
+             .source = "the kubeconfig files of kubeadm, OpenShift and Talos"});
+}
+
+template <class Visitor>
+void
+Describe(Visitor& v, ControllerManagerConfig& c)
+{
+    v.Field("api_rate",
+            c.apiRate,
+            {.help = "Rate limit of each controller's API requests",
+             .source = "--kube-api-qps",
+             .min = 0.01,
+             .max = 1e6,
+             .unit = "/s"});
+    v.Field(
+        "api_burst",
+        c.apiBurst,
+        {.help = "Burst size of that limit", .source = "--kube-api-burst", .min = 1, .max = 1e6});
 }
 
 template <class Visitor>
@@ -201,8 +233,9 @@ Describe(Visitor& v, NodeControllerConfig& c)
              .unit = "/s"});
     v.Field("zones",
             c.zones,
-            {.help = "Whether nodes have their site as the label topology.kubernetes.io/zone. If "
-                     "false, the node controller treats all nodes as one zone"});
+            {.help = "Whether nodes have their site as the label topology.kubernetes.io/zone, "
+                     "which only a cloud provider or an operator sets. If false, the node "
+                     "controller treats all nodes as one zone"});
 }
 
 } // namespace etcdlab::kube

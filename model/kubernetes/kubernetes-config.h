@@ -38,7 +38,14 @@ struct ApiServerConfig
     bool separateEvents = false;
     std::optional<Duration> etcdCheckTimeout = {};
     std::optional<Duration> shutdownDelay = {};
+    std::uint64_t etcdRetries = 0;
+    bool localEndpoint = false;
     auto operator<=>(const ApiServerConfig&) const = default;
+
+    Duration EtcdCheckTimeout() const
+    {
+        return etcdCheckTimeout.value_or(std::chrono::seconds(2)); // storagebackend/config.go
+    }
 };
 
 struct KubernetesConfig
@@ -61,6 +68,9 @@ struct KubernetesConfig
     NodeControllerConfig nodeController = {};
     std::uint64_t pods = 0;
     std::optional<bool> exemptUser = {};
+    ControllerManagerConfig controllerManager = {};
+    bool hosted = false;
+    bool singleProcess = false;
     bool operator==(const KubernetesConfig&) const = default;
 
     /// @throws std::out_of_range if there is no such version
@@ -150,6 +160,17 @@ Describe(Visitor& v, ApiServerConfig& c)
              .source = "--shutdown-delay-duration",
              .max = 3600e9,
              .unwrittenIfUnset = true});
+    v.Field("etcd_retries",
+            c.etcdRetries,
+            {.help = "How often it repeats a request that etcd rejected for lack of a leader. It "
+                     "first waits 300ms, and then twice as long each time",
+             .source = "OpenShift's storage/etcd3/etcd3retry",
+             .max = 20});
+    v.Field("local_endpoint",
+            c.localEndpoint,
+            {.help = "Whether the member on its own node is among its endpoints a second time, as "
+                     "localhost",
+             .source = "OpenShift's observe_etcd_endpoints.go"});
     v.Field("compaction_interval",
             c.compactionInterval,
             {.help = "Interval at which the API server compacts etcd's history, up to the revision "
@@ -219,6 +240,17 @@ Describe(Visitor& v, KubernetesConfig& c)
     v.Group("load_balancer",
             c.loadBalancer,
             {.help = "How kubelets and other clients reach one of several API servers"});
+    v.Field("hosted",
+            c.hosted,
+            {.help = "Whether a provider runs the control plane. Its machines are then not nodes "
+                     "of the cluster, so nothing is evicted if all workers are cut off"});
+    v.Field("single_process",
+            c.singleProcess,
+            {.help = "Whether a node's member, API server, scheduler and controller manager are "
+                     "one process, which exits if it loses a lease, and is restarted after 5s",
+             .source = "k3s' pkg/executor/embed/embed.go and k3s.service"});
+    v.Group(
+        "controller_manager", c.controllerManager, {.help = "Flags of kube-controller-manager"});
     v.Group("node_controller",
             c.nodeController,
             {.help = "When nodes become NotReady, and when their pods are evicted"});

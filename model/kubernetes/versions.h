@@ -58,6 +58,7 @@ struct KubernetesVersion
     bool taintsAtOnce = false;
     bool marksEvictions = false;
     bool adaptsToOverload = false;
+    bool schedulerReleases = false;
 };
 
 /// No priority and fairness, no node.k8s.io/v1.
@@ -125,7 +126,8 @@ KubernetesVersionOf(int minor,
             .nodeWorkers = minor >= 27 ? 8U : 1U,
             .taintsAtOnce = minor >= 34,
             .marksEvictions = minor >= 29,
-            .adaptsToOverload = minor >= 31};
+            .adaptsToOverload = minor >= 31,
+            .schedulerReleases = minor >= 32};
 }
 
 /// Its length is not part of the library's interface, because every new version adds a row.
@@ -315,6 +317,10 @@ Describe(Visitor& v, const KubernetesVersion& c)
                  "take seats from the priority levels",
          .source =
              "flowcontrol/dropped_requests_tracker.go, since 1.28; apf_controller.go, since 1.31"});
+    v.Field("scheduler_releases",
+            c.schedulerReleases,
+            {.help = "kube-scheduler releases its lease when it shuts down",
+             .source = "kube-scheduler/app/options/options.go: ReleaseOnCancel"});
 }
 
 } // namespace etcdlab::kube

@@ -76,25 +76,39 @@ class Layout:
     def nodes_of(self, target):
         return {n for n, site in self.home.items() if n == target or site in self.regions.get(target, [target])}
 
-    @cache
-    def has_quorum(self, case):
-        def hit(*types):
-            return {n for kind, target in case if kind in types for n in self.nodes_of(target)}
+    def hit(self, case, *types):
+        return {n for kind, target in case if kind in types for n in self.nodes_of(target)}
 
+    @cache
+    def reached(self, case, a):
+        """The running members that a node reaches. A site that is cut off forwards nothing, and a direct link has no
+        detour."""
         def carries(a, b):
             return (a, b) in self.wires and ("link-down", "-".join(self.wires[a, b])) not in case
 
-        def votes(a):
-            """A site that is cut off forwards nothing, and a direct link has no detour."""
-            hops = [a]
-            for hop in hops:
-                hops += [n for n in self.forwarders - off - isolated if n not in hops and carries(hop, n)]
-            return sum(any(carries(hop, b) for hop in ([a] if (a, b) in self.wires else hops))
-                       for b in running if self.home[a] == self.home[b] or not {a, b} & isolated)
+        off, isolated = self.hit(case, "power-off", "site-loss"), self.hit(case, "partition")
+        hops = [a]
+        for hop in hops:
+            hops += [n for n in set(self.routers or self.home) - off - isolated if n not in hops and carries(hop, n)]
+        return {b for b in set(self.members) - off - self.hit(case, "crash", "pause")
+                if a not in off and (self.home[a] == self.home[b] or not {a, b} & isolated)
+                and any(carries(hop, b) for hop in ([a] if (a, b) in self.wires else hops))}
 
-        off, isolated = hit("power-off", "site-loss"), hit("partition")
-        running = set(self.members) - off - hit("crash", "pause")
-        return any(2 * votes(member) > len(self.members) for member in running)
+    def leaders(self, case):
+        return {m for m in self.members
+                if m in self.reached(case, m) and 2 * len(self.reached(case, m)) > len(self.members)}
+
+    @cache
+    def has_quorum(self, case):
+        return bool(self.leaders(case))
+
+    @cache
+    def has_api(self, case):
+        """Whether an API server reaches one of its endpoints, and that a possible leader."""
+        topology = self.scenario["topology"]
+        return any(self.reached(case, endpoint) & self.leaders(case)
+                   for server in topology["api_servers"] for endpoint in self.reached(case, server)
+                   if topology["type"] == "external" or endpoint == server)
 
     def cases(self, name):
         if name in self.singles:
@@ -129,8 +143,12 @@ class Review:
         self.scores = {row["name"]: row["values"][0] for row in result["scores"]}
         self.commands = {name: run["command"] for name, run in result["runs"].items()}
         if rates:
-            self.failovers = sum(t["minutes"] for t in result["layouts"][0]["downtime"] if t["cause"] == "Failovers")
-            self.no_quorum = self.scores["downtime_min"]["value"] - self.failovers
+            def failovers(key):
+                return sum(t["minutes"] for t in result["layouts"][0][key] if t["cause"] == "Failovers")
+
+            self.failovers = failovers("etcd_downtime")
+            self.no_quorum = self.scores["etcd_downtime_min"]["value"] - self.failovers
+            self.no_api = self.scores["downtime_min"]["value"] - failovers("downtime")
 
     def repeat(self, cell):
         return self.run(self.commands[cell["run"]])
@@ -242,8 +260,8 @@ def check_twin(review, twin):
             yield f"{name}: renaming the sites turns {a} into {b}"
 
 
-def history(layout, rates, rng):
-    """Minutes per year without a quorum in about 2,500 failures and repairs. It starts in the steady state."""
+def history(layout, works, rates, rng):
+    """Minutes per year in which `works` is false, in about 2,500 failures and repairs from the steady state."""
     targets = [(fault, YEAR / n, hours) for kind, (n, hours) in rates.items() for fault in layout.singles[kind]]
     down = {i for i, (_, life, repair) in enumerate(targets) if rng.random() < repair / (life + repair)}
 
@@ -255,7 +273,7 @@ def history(layout, rates, rng):
     events = sorted(map(next_change, range(len(targets))))
     while now < end:
         time, target = events[0]
-        if not layout.has_quorum(frozenset(targets[i][0] for i in down)):
+        if not works(frozenset(targets[i][0] for i in down)):
             lost += min(time, end) - now
         now, down = time, down ^ {target}
         heapq.heapreplace(events, next_change(target))
@@ -263,10 +281,11 @@ def history(layout, rates, rng):
 
 
 def check_downtime(layout, review, rates, rng):
-    sample = [history(layout, rates, rng) for _ in range(HISTORIES)]
-    margin = STUDENT * stdev(sample) / sqrt(HISTORIES)
-    if abs(review.no_quorum - mean(sample)) > margin:
-        yield f"{rates}: {review.no_quorum:.0f} min of downtime, but {mean(sample):.0f} +- {margin:.0f} simulated"
+    for works, minutes in (layout.has_quorum, review.no_quorum), (layout.has_api, review.no_api):
+        sample = [history(layout, works, rates, rng) for _ in range(HISTORIES)]
+        margin = STUDENT * stdev(sample) / sqrt(HISTORIES)
+        if abs(minutes - mean(sample)) > margin:
+            yield f"{works.__name__}, {rates}: {minutes:.0f} min, but {mean(sample):.0f} +- {margin:.0f} simulated"
 
 
 def check_formula(program, per_year=4, hours=24):

@@ -204,8 +204,10 @@ List(const ListOptions& options)
             Print({.parts = {MetricTablePart()}});
             std::cout << "metrics of a layout (review, --objective)\n";
             output::Rows rows;
-            for (const auto* name :
-                 {study::SINGLES_SURVIVED, study::DOUBLES_SURVIVED, study::DOWNTIME})
+            for (const auto* name : {study::SINGLES_SURVIVED,
+                                     study::DOUBLES_SURVIVED,
+                                     study::DOWNTIME,
+                                     study::ETCD_DOWNTIME})
             {
                 rows.push_back({name, study::ReviewMetric(name).label});
             }

@@ -74,6 +74,12 @@ SimulateReview(study::Review review, std::size_t jobs)
     return report::ReviewJson(review, results);
 }
 
+std::string
+StemOf(const std::string& file)
+{
+    return std::filesystem::path(file).stem().string();
+}
+
 void
 ReviewLayouts(const ReviewCommandOptions& options)
 {
@@ -81,8 +87,12 @@ ReviewLayouts(const ReviewCommandOptions& options)
     for (const auto& file : options.files)
     {
         const auto read = study::ReaderOf(file);
-        inputs.push_back(
-            {file, read, study::WithShorthand(read, options.settings, options.shorthand)});
+        const auto stem = StemOf(file);
+        const bool isUnique = std::ranges::count(options.files, stem, StemOf) == 1;
+        inputs.push_back({file,
+                          read,
+                          study::WithShorthand(read, options.settings, options.shorthand),
+                          isUnique ? stem : file});
     }
     const auto plan = study::PlanReview(inputs, options);
     for (const auto& layout : plan.layouts)

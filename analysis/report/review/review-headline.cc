@@ -295,7 +295,7 @@ class ReviewVerdict
                 say("misses", "miss", Those([&](auto i) {
                         return score.values[i].worst && score.IsMissedBy(i);
                     }));
-                const bool needsRates = score.metric.name == study::DOWNTIME &&
+                const bool needsRates = study::IsDowntime(score.metric) &&
                                         m_review.layouts.front().scenario.failureRates.empty();
                 say(needsRates ? "needs failure rates for" : "has no run that measures",
                     needsRates ? "need failure rates for" : "have no run that measures",
@@ -332,9 +332,17 @@ class ReviewVerdict
 std::vector<std::array<std::string, 2>>
 LayoutNames(const study::Review& review)
 {
+    std::vector<std::array<std::string, 2>> names;
+    if (!review.layouts.front().input.name.empty())
+    {
+        for (const auto& layout : review.layouts)
+        {
+            names.push_back({layout.input.name, ""});
+        }
+        return names;
+    }
     const bool hasRegions = std::ranges::any_of(
         review.layouts, [](const auto& each) { return !each.scenario.topology.regions.empty(); });
-    std::vector<std::array<std::string, 2>> names;
     std::vector<std::array<std::string, 2>> ofScenarios;
     for (const auto& layout : review.layouts)
     {

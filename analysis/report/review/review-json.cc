@@ -111,14 +111,19 @@ AssumptionsOfReview(const study::Review& review)
            ".";
 }
 
-/// The expected downtime does not include that.
-bool
-CanFailDespiteALeader(const study::ReviewedLayout& layout)
+/// The largest first.
+void
+AddCauses(const std::optional<study::ExpectedDowntime>& downtime, const char* key, ReviewData& json)
 {
-    return std::ranges::any_of(layout.trials, [](const auto& trial) {
-        return trial.effect.outcome == study::FailureEffect::NO_API_SERVER ||
-               trial.effect.outcome == study::FailureEffect::OVERLOADED;
-    });
+    std::multimap<double, std::string, std::greater<>> terms;
+    for (const auto& [cause, minutes] : downtime.value_or(study::ExpectedDowntime()).minutes)
+    {
+        terms.emplace(minutes, cause);
+    }
+    for (const auto& [minutes, cause] : terms)
+    {
+        json[key].push_back({{"cause", cause}, {"minutes", minutes}});
+    }
 }
 
 void
@@ -281,16 +286,8 @@ class ReviewWriter
             json["failure_rates"][kind] = {{"per_year", rate.perYear.value()},
                                            {"repair_s", ToSeconds(rate.repair.value())}};
         }
-        std::multimap<double, std::string, std::greater<>> terms;
-        for (const auto& [cause, minutes] :
-             m_card.layouts[index].downtime.value_or(study::ExpectedDowntime()).minutes)
-        {
-            terms.emplace(minutes, cause);
-        }
-        for (const auto& [minutes, cause] : terms)
-        {
-            json["downtime"].push_back({{"cause", cause}, {"minutes", minutes}});
-        }
+        AddCauses(m_card.layouts[index].downtime, "downtime", json);
+        AddCauses(m_card.layouts[index].etcdDowntime, "etcd_downtime", json);
         return json;
     }
 
@@ -335,11 +332,7 @@ class ReviewWriter
                            {"note", Note(layout, score)},
                            {"if_survived", value.ifSurvived},
                            {"best", m_card.IsBest(layout, row)}};
-        if (score.metric.name == study::DOWNTIME && value.worst &&
-            CanFailDespiteALeader(m_review.layouts[layout]))
-        {
-            json["text"] = ScoreText(score.metric, value) + " (etcd only)";
-        }
+
         if (value.mean && value.mean->IsBounded())
         {
             json["mean"] = value.mean->value;
@@ -372,6 +365,7 @@ class ReviewWriter
                            {"text", words.text},
                            {"brief", words.brief},
                            {"note", words.note},
+                           {"pods_evicted", std::llround(cell.podsEvicted)},
                            {"total", cell.count.total},
                            {"lost", cell.count.total - cell.count.survived},
                            {"runs", cell.runs},

@@ -50,6 +50,21 @@ ScoreCell(const ReviewNode& value)
                : text;
 }
 
+/// A further line of a row of the matrix, if any of its failures evicts pods.
+void
+AddEvictions(const std::vector<std::string>& begin, const ReviewNode& cells, Rows& rows)
+{
+    const auto podsOf = [](const ReviewNode& cell) {
+        return cell.value<std::uint64_t>("pods_evicted", 0);
+    };
+    if (std::ranges::any_of(cells, podsOf))
+    {
+        rows.push_back(RowAcross(begin, cells, [&podsOf](const ReviewNode& cell) {
+            return podsOf(cell) > 0 ? SpokenCount(podsOf(cell), "pod") + " evicted" : "";
+        }));
+    }
+}
+
 /// The scorecard and the matrix are one table, so that a layout reads down one column.
 Part
 ScoresAndMatrix(const ReviewNode& review, bool details)
@@ -103,6 +118,7 @@ ScoresAndMatrix(const ReviewNode& review, bool details)
                                    ? "lost " + WordsAt(cell, "note")
                                    : WordsAt(cell, "brief");
                     }));
+                AddEvictions(begin(""), kind.at("cells"), rows);
             }
         }
     }
@@ -130,7 +146,7 @@ DowntimeTable(const ReviewNode& layouts, std::size_t most)
             }
         }
     }
-    Rows rows = {RowAcross({"Largest causes of downtime, minutes per year"},
+    Rows rows = {RowAcross({"Largest causes of API downtime, min per year"},
                            layouts,
                            [](const auto& each) { return WordsAt(each, "letter"); })};
     for (const auto& cause : causes)
@@ -235,8 +251,9 @@ ReviewReport(nlohmann::ordered_json review)
          {TextPart(review.at("method")),
           TextPart("The two parts of a double failure begin together. Their percentage is a share "
                    "of pairs, not a probability. Latencies are means over the API servers that "
-                   "reach the leader. Expected downtime is the time in which no leader can commit, "
-                   "and assumes independent failures. The review does not cover slow disks, packet "
+                   "reach the leader. The API is down while no API server can write, and etcd "
+                   "while no leader can commit. Their downtime assumes independent failures. The "
+                   "review does not cover slow disks, packet "
                    "loss as a failure, the repair itself, or the cost of the nodes.")}}};
     review["kind"] = "review";
     report.parts = {{output::Picture{review}}};

@@ -176,6 +176,12 @@ WordsOfCell(const study::ReviewedLayout& layout, const study::MatrixCell& cell)
                                layout.scenario.ClientNodes().size());
     const auto count = cell.withoutQuorum > 0 ? cell.withoutQuorum : total - survived;
     words.note = total == survived || total == 1 ? "" : fmt::format("in {} of {}", count, total);
+    if (cell.podsEvicted > 0)
+    {
+        const auto evicted =
+            SpokenCount(static_cast<std::uint64_t>(cell.podsEvicted), "pod") + " evicted";
+        words.note = output::Join(std::vector{words.note, evicted}, ", ");
+    }
     return words;
 }
 

@@ -22,6 +22,12 @@ IsNotRunning(const Period& period)
     return period.reason == OutageReason::NOT_RUNNING;
 }
 
+bool
+HasGoneDown(const Period& period)
+{
+    return IsNotRunning(period) && !period.isAbsence;
+}
+
 /// The outages in which a leader could have committed. Reconnecting after a restart or an election is
 /// part of that event, unless it takes longer than the deadline.
 Timeline
@@ -189,7 +195,7 @@ class FindingList
         AddPeriods({FindingKind::NO_API_SERVER}, withoutAny);
         for (const auto& [name, timeline] : timelines.apiServers)
         {
-            if (const auto down = JoinedPeriods(timeline, IsNotRunning);
+            if (const auto down = JoinedPeriods(timeline, HasGoneDown);
                 WindowsOf(down) != WindowsOf(withoutAny))
             {
                 AddPeriods({FindingKind::API_SERVER_DOWN, {name}}, down);

@@ -63,10 +63,11 @@ AddControlPlane(const KubernetesSummary& cluster,
     }
     for (const auto& restart : seen.history.livenessRestarts)
     {
-        timeline.push_back({"endpoint",
-                            restart.start,
-                            restart.start,
-                            "the API server on " + restart.node + " failed /livez and restarted"});
+        timeline.push_back(
+            {"endpoint",
+             restart.start,
+             restart.end,
+             "the API server on " + restart.node + " had exited and waited for its restart"});
     }
 }
 

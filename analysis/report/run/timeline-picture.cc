@@ -68,9 +68,11 @@ TimelineRow
 ClientRow(TimelineRow::Kind kind, const std::string& label, const Timeline& timeline, Duration zero)
 {
     const auto isDown = [](const Period& period) {
-        return period.reason == OutageReason::NOT_RUNNING;
+        return period.reason == OutageReason::NOT_RUNNING && !period.isAbsence;
     };
-    const std::vector totals = {RowTotal("down", timeline, zero, isDown),
+    const auto isAbsent = [](const Period& period) { return period.isAbsence; };
+    const std::vector totals = {RowTotal("absent", timeline, zero, isAbsent),
+                                RowTotal("down", timeline, zero, isDown),
                                 RowTotal("unavailable", OwnOutages(timeline), zero),
                                 RowTotal(OwnOutages(timeline).empty() ? "partly cut off" : "partly",
                                          timeline,

@@ -90,14 +90,7 @@ WarningKinds()
         OfResult("never-completed", NONE, "some requests would have waited for ever"),
         OfResult(
             "release-failed", INSTALL, "a Helm release failed, so the run has no install time"),
-        OfResult(
-            "api-server-restarts",
-            KUBERNETES,
-            "an API server failed its liveness probe, and a real one could take longer to return"),
         OfResult("api-server-saturated", SPEED, "an API server's CPU was nearly always busy"),
-        OfResult("k3s-exits",
-                 KUBERNETES,
-                 "k3s exits as a whole when it loses a lease, which is not simulated"),
         OfResult("undecided", SAFETY, "the linearizability check gave up on some keys"),
         OfScenario("even-members",
                    NONE,

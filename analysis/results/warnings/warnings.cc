@@ -447,7 +447,7 @@ AddSteadyState(const Scenario& scenario, const SteadyState& state, RunResult& re
     AddOutcomeWarnings(scenario, result, facts.warnings);
     if (scenario.kubernetes && result.kubernetes)
     {
-        std::ranges::copy(KubernetesWarnings(*scenario.kubernetes, *result.kubernetes),
+        std::ranges::copy(KubernetesWarnings(*result.kubernetes),
                           std::back_inserter(facts.warnings));
     }
     std::ranges::copy(CodedScenarioWarnings(scenario), std::back_inserter(facts.warnings));

@@ -51,7 +51,8 @@ ExpectedRequestRate(const Scenario& scenario)
 struct FaultStart
 {
     Duration at{0};
-    bool exact = true; //!< not if it counts from a warm-up whose length depends on the answers
+    bool exact =
+        true; //!< not if it is a step, or counts from a warm-up whose length depends on the answers
 };
 
 FaultStart
@@ -59,7 +60,7 @@ StartOfFault(const Scenario& scenario, const FaultConfig& fault)
 {
     if (fault.since != "warmup" || scenario.kubernetes)
     {
-        return {fault.at};
+        return {fault.at, fault.since != SINCE_PREVIOUS};
     }
     const auto& workload = scenario.workload;
     const double rate = workload.type.name == "replay" ? 0 : ExpectedRequestRate(scenario);

@@ -30,19 +30,27 @@ DownShare(const ReviewedLayout& layout, std::size_t kind)
     return odds / (1 + odds);
 }
 
-/// Sums the probabilities of the combinations without a quorum. It decides the targets one after the
-/// other, and stops where the quorum is lost, because further failures do not bring it back.
-class QuorumLosses
+bool
+Keeps(Service service, const LayoutFailures& layout, const FailureSet& failures)
+{
+    return service == Service::API ? layout.KeepsApi(failures) : layout.KeepsQuorum(failures);
+}
+
+/// Sums the probabilities of the combinations without a service. It decides the targets one after the
+/// other, and stops where the service is lost, because further failures do not bring it back.
+class ServiceLosses
 {
   public:
     /// @param least the probability below which a combination is not extended
-    QuorumLosses(const ReviewedLayout& layout, double least)
-        : m_failures(layout.failures),
+    ServiceLosses(Service service, const ReviewedLayout& layout, double least)
+        : m_service(service),
+          m_failures(layout.failures),
           m_least(least)
     {
         for (const auto& failure : m_failures.All())
         {
-            m_down.push_back(failure.concernsQuorum ? DownShare(layout, failure.kind) : 0);
+            const bool matters = service == Service::API || failure.concernsQuorum;
+            m_down.push_back(matters ? DownShare(layout, failure.kind) : 0);
         }
         m_anyFrom.resize(m_down.size() + 1);
         for (auto i = m_down.size(); i-- > 0;)
@@ -84,7 +92,7 @@ class QuorumLosses
             }
             ++m_tried;
             m_failed.push_back(i);
-            if (m_failures.KeepsQuorum(m_failed))
+            if (Keeps(m_service, m_failures, m_failed))
             {
                 Extend(i + 1, probability * m_down[i]);
             }
@@ -97,7 +105,7 @@ class QuorumLosses
         }
     }
 
-    /// It names only the failures without which the quorum would remain.
+    /// It names only the failures without which the service would remain.
     std::string Cause() const
     {
         using enum FailureKind::Id;
@@ -106,7 +114,7 @@ class QuorumLosses
         {
             auto others = needed;
             std::erase(others, failure);
-            needed = others.empty() || m_failures.KeepsQuorum(others) ? needed : others;
+            needed = others.empty() || Keeps(m_service, m_failures, others) ? needed : others;
         }
         // In a pair, a member counts as its node, and a region or a site that is cut off as a site.
         static constexpr std::array IN_PAIRS = {
@@ -123,6 +131,7 @@ class QuorumLosses
         return kind == FailureKinds().end() ? "Three or more failures" : kind->label;
     }
 
+    Service m_service;
     const LayoutFailures& m_failures;
     double m_least;
     std::vector<double> m_down;
@@ -134,9 +143,19 @@ class QuorumLosses
     std::map<std::string, double> m_minutes;
 };
 
-/// Minutes per year in failures that leave a quorum, by replication. Every member leads equally often.
+/// For how long a run was without the service. An API that does not serve its load counts as down.
+Reading
+OutageIn(Service service, const FailureEffect& effect)
+{
+    const auto metric = MetricNamed(service == Service::API ? "outage_ms" : "no_commit_ms");
+    const auto found = effect.readings.find(metric.path);
+    const bool isNotServed = service == Service::API && effect.outcome >= FailureEffect::OVERLOADED;
+    return found == effect.readings.end() || isNotServed ? Reading{.severity = 1} : found->second;
+}
+
+/// Minutes per year in failures that leave the service, by replication. Every member leads equally often.
 std::vector<Reading>
-FailoverMinutes(const ReviewedLayout& layout, std::size_t replications)
+FailoverMinutes(Service service, const ReviewedLayout& layout, std::size_t replications)
 {
     std::vector<Reading> sums(replications);
     for (std::size_t kind = 0; kind < FailureKind::SINGLES; ++kind)
@@ -144,7 +163,7 @@ FailoverMinutes(const ReviewedLayout& layout, std::size_t replications)
         const double minutesDown = DownShare(layout, kind) * MINUTES_PER_YEAR;
         for (const auto& each : layout.cases[kind])
         {
-            if (minutesDown == 0 || !each.keepsQuorum)
+            if (minutesDown == 0 || !Keeps(service, layout.failures, each.failures))
             {
                 continue;
             }
@@ -154,10 +173,7 @@ FailoverMinutes(const ReviewedLayout& layout, std::size_t replications)
                                   static_cast<double>(each.trials.size());
             for (const auto i : each.trials)
             {
-                const auto& readings = layout.trials[i].effect.readings;
-                const auto found = readings.find(MetricNamed("no_commit_ms").path);
-                const auto outage =
-                    found != readings.end() ? found->second : Reading{.severity = 1};
+                const auto outage = OutageIn(service, layout.trials[i].effect);
                 const double passing = (outage.value - outage.lasting) / Milliseconds(repair);
                 auto& sum = sums[layout.trials[i].replication];
                 sum.value += weight * std::min(1.0, outage.severity + passing);
@@ -173,18 +189,19 @@ FailoverMinutes(const ReviewedLayout& layout, std::size_t replications)
 } // namespace
 
 std::optional<ExpectedDowntime>
-ExpectedDowntimeOf(const ReviewedLayout& layout, std::size_t replications)
+ExpectedDowntimeOf(Service service, const ReviewedLayout& layout, std::size_t replications)
 {
     double least = 1;
-    std::optional<QuorumLosses> losses;
-    while (!losses.emplace(layout, least /= 10).IsPrecise())
+    std::optional<ServiceLosses> losses;
+    while (!losses.emplace(service, layout, least /= 10).IsPrecise())
     {
         if (losses.value().IsExhausted())
         {
             return std::nullopt;
         }
     }
-    ExpectedDowntime downtime{losses.value().Minutes(), FailoverMinutes(layout, replications)};
+    ExpectedDowntime downtime{losses.value().Minutes(),
+                              FailoverMinutes(service, layout, replications)};
     for (auto& total : downtime.totals)
     {
         downtime.minutes["Failovers"] += total.value / static_cast<double>(replications);

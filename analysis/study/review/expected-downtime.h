@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The expected time per year in which no leader can commit.
+// The expected time per year in which no leader can commit, or no API server can write.
 //
 // Everything fails and is repaired independently, so each target is down for the share
 // MTTR / (MTTF + MTTR) of the time, whatever the distributions are.
@@ -10,6 +10,12 @@
 namespace etcdlab::study
 {
 
+enum class Service
+{
+    ETCD,
+    API,
+};
+
 struct ExpectedDowntime
 {
     std::map<std::string, double> minutes; //!< By cause: "Failovers", "Two nodes".
@@ -18,7 +24,8 @@ struct ExpectedDowntime
 
 /// @param layout with failure rates, and with the effects of its trials
 /// @return nothing if so much is down at once that the combinations cannot be summed
-std::optional<ExpectedDowntime> ExpectedDowntimeOf(const ReviewedLayout& layout,
+std::optional<ExpectedDowntime> ExpectedDowntimeOf(Service service,
+                                                   const ReviewedLayout& layout,
                                                    std::size_t replications);
 
 } // namespace etcdlab::study

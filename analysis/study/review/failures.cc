@@ -127,17 +127,6 @@ SingleFailures(const Scenario& scenario)
     return all;
 }
 
-/// Whether it keeps two members apart on any route.
-bool
-Separates(const Failure& failure, const std::string& a, const std::string& b)
-{
-    const bool hasA = Contains(failure.nodes, a);
-    const bool hasB = Contains(failure.nodes, b);
-    return failure.kind == FailureKind::SITE_CUT
-               ? hasA != hasB
-               : failure.kind != FailureKind::LINK_CUT && (hasA || hasB);
-}
-
 } // namespace
 
 const std::vector<FailureKind>&
@@ -195,7 +184,9 @@ LayoutFailures::LayoutFailures(const Scenario& scenario)
     : m_members(scenario.topology.members),
       m_routes(scenario.AllRoutes()),
       m_quorum(scenario.Quorum()),
-      m_all(SingleFailures(scenario))
+      m_all(SingleFailures(scenario)),
+      m_accesses(AccessesOf(scenario)),
+      m_isFullMesh(scenario.IsFullMesh())
 {
     if (m_all.size() > MOST_FAILURES)
     {
@@ -217,6 +208,7 @@ LayoutFailures::LayoutFailures(const Scenario& scenario)
     for (auto& failure : m_all)
     {
         m_reached.push_back(ReachedDuring({m_reached.size()}));
+        m_served.push_back(ServedDuring({m_served.size()}));
         failure.concernsQuorum = failure.kind == FailureKind::LINK_CUT
                                      ? std::ranges::any_of(failure.links,
                                                            [&](const NodePair& ends) {
@@ -261,59 +253,6 @@ LayoutFailures::OfKind(const FailureKind& kind) const
         }
     }
     return sets;
-}
-
-LayoutFailures::Reached
-LayoutFailures::ReachedDuring(const FailureSet& failures) const
-{
-    std::set<NodePair> down;
-    for (const auto i : failures)
-    {
-        down.insert(m_all[i].links.begin(), m_all[i].links.end());
-    }
-    const auto routes = m_routes.Avoiding(down);
-    const auto hasPath = [&](const std::string& from, const std::string& to) {
-        const auto path = routes.Path(from, to);
-        const auto isDown = [&down](const auto& a, const auto& b) {
-            return down.contains(MakeNodePair(a, b));
-        };
-        return !path.empty() && std::ranges::adjacent_find(path, isDown) == path.end() &&
-               std::ranges::none_of(failures,
-                                    [&](auto i) { return Separates(m_all[i], from, to); });
-    };
-    Reached reached;
-    for (std::size_t a = 0; a < m_members.size(); ++a)
-    {
-        for (std::size_t b = 0; b <= a; ++b)
-        {
-            reached.at(a)[b] = reached.at(b)[a] =
-                hasPath(m_members[a], m_members[b]) && hasPath(m_members[b], m_members[a]);
-        }
-    }
-    return reached;
-}
-
-bool
-LayoutFailures::KeepsQuorum(const FailureSet& failures) const
-{
-    // Without rerouting, each failure takes away its own paths, whatever else has failed.
-    auto reached =
-        m_isMesh && !failures.empty() ? m_reached[failures.front()] : ReachedDuring(failures);
-    for (std::size_t member = 0; member < m_members.size(); ++member)
-    {
-        for (const auto i : failures)
-        {
-            reached.at(member) &= m_reached[i].at(member);
-        }
-        if (m_quorum.IsMet(reached.at(member).count(), m_members.size()))
-        {
-            return true;
-        }
-    }
-    return std::all_of(
-        reached.begin(), reached.begin() + m_members.size(), [this](const auto& each) {
-            return m_quorum.CanCommit(each.count(), m_members.size());
-        });
 }
 
 } // namespace etcdlab::study

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The failures that a layout can have, and which combinations of them leave it a quorum.
+// The failures that a layout can have, and which combinations of them leave it a quorum and an API.
 #pragma once
 
 #include "helper/scenario/scenario.h"
@@ -78,11 +78,31 @@ class LayoutFailures
     /// two-way paths to enough members to be elected, or every member has them to a commit quorum.
     bool KeepsQuorum(const FailureSet& failures) const;
 
+    /// Whether some API server can write during the failures, at least with some member as the leader.
+    bool KeepsApi(const FailureSet& failures) const;
+
   private:
     /// For each member, those that it reaches. A member that runs reaches itself.
     using Reached = std::array<std::bitset<MAX_CLUSTER_SIZE>, MAX_CLUSTER_SIZE>;
 
+    /// How an API server can reach etcd.
+    struct Access
+    {
+        std::string apiServer;
+        std::string via; //!< The node of a proxy, or else that of the API server.
+        std::vector<std::string> endpoints;
+    };
+
+    /// For each Access, the members that it reaches.
+    using Served = std::vector<std::bitset<MAX_CLUSTER_SIZE>>;
+
+    class Paths;
+
+    static std::vector<Access> AccessesOf(const Scenario& scenario);
     Reached ReachedDuring(const FailureSet& failures) const;
+    Served ServedDuring(const FailureSet& failures) const;
+    Reached ReachedByRule(const FailureSet& failures) const;
+    std::bitset<MAX_CLUSTER_SIZE> PossibleLeaders(const Reached& reached) const;
 
     std::vector<std::string> m_members;
     Routes m_routes;
@@ -90,6 +110,9 @@ class LayoutFailures
     bool m_isMesh = true; //!< All members have direct links, which are never rerouted.
     std::vector<Failure> m_all;
     std::vector<Reached> m_reached; //!< During each failure alone.
+    std::vector<Access> m_accesses;
+    bool m_isFullMesh;            //!< No path between any two nodes is ever rerouted.
+    std::vector<Served> m_served; //!< During each failure alone.
 };
 
 } // namespace etcdlab::study

@@ -41,10 +41,16 @@ LayoutMetrics()
         SurvivalMetric(
             DOUBLES_SURVIVED, "Double failures survived", "%", "more double failures are survived"),
         MetricInfo{.name = DOWNTIME,
-                   .label = "Expected downtime per year",
+                   .label = "Downtime per year, API",
                    .unit = "min",
                    .path = DOWNTIME,
-                   .advantage = "expected downtime is shorter",
+                   .advantage = "the API's expected downtime is shorter",
+                   .least = A_TENTH},
+        MetricInfo{.name = ETCD_DOWNTIME,
+                   .label = "Downtime per year, etcd",
+                   .unit = "min",
+                   .path = ETCD_DOWNTIME,
+                   .advantage = "etcd's expected downtime is shorter",
                    .least = A_TENTH}};
     for (const auto& name : FailureNames())
     {
@@ -152,6 +158,37 @@ CheckReviewKeys(const Scenario& scenario, const Document& document)
 
 const bool reviewKeysChecked = FurtherScenarioChecks().emplace_back(CheckReviewKeys) != nullptr;
 
+/// Otherwise each node would count as a site, or each site as a region, and the objective would be met for
+/// a layout that the user does not have.
+void
+CheckDeclared(const Objective& objective, const Scenario& scenario)
+{
+    const auto kind = std::ranges::find(FailureKinds(), objective.metric.name, &FailureKind::name);
+    if (kind == FailureKinds().end())
+    {
+        return;
+    }
+    const auto& topology = scenario.topology;
+    const auto has = [&kind](FailureKind::Id part) {
+        return std::ranges::count(kind->parts, part) > 0;
+    };
+    const auto refuse = [&](const char* what) {
+        throw InputError(
+            scenario.name,
+            fmt::format("an objective is about {0}, but no {1} is declared: add topology.{1}s",
+                        kind->name,
+                        what));
+    };
+    if (has(FailureKind::REGION_LOSS) && topology.regions.empty())
+    {
+        refuse("region");
+    }
+    if ((has(FailureKind::SITE_LOSS) || has(FailureKind::SITE_CUT)) && topology.sites.empty())
+    {
+        refuse("site");
+    }
+}
+
 void
 AddStrictest(std::vector<Objective>& all, const Objective& next)
 {
@@ -191,9 +228,15 @@ ReviewMetric(const std::string& name)
 }
 
 bool
+IsDowntime(const MetricInfo& metric)
+{
+    return metric.name == DOWNTIME || metric.name == ETCD_DOWNTIME;
+}
+
+bool
 IsSurvival(const MetricInfo& metric)
 {
-    return metric.path == metric.name && metric.name != DOWNTIME;
+    return metric.path == metric.name && !IsDowntime(metric);
 }
 
 std::map<std::string, Reading>
@@ -257,6 +300,13 @@ ObjectivesOf(const std::vector<Scenario>& scenarios, const std::vector<std::stri
             {
                 AddStrictest(all, objective);
             }
+        }
+    }
+    for (const auto& scenario : scenarios)
+    {
+        for (const auto& objective : all)
+        {
+            CheckDeclared(objective, scenario);
         }
     }
     return all;

@@ -12,11 +12,14 @@ namespace etcdlab::study
 /// Metrics of a whole layout, which no single run has. Their paths are their names.
 inline constexpr const char* SINGLES_SURVIVED = "single_failures_survived";
 inline constexpr const char* DOUBLES_SURVIVED = "double_failures_survived";
-inline constexpr const char* DOWNTIME = "downtime_min";
+inline constexpr const char* DOWNTIME = "downtime_min"; //!< Of the API.
+inline constexpr const char* ETCD_DOWNTIME = "etcd_downtime_min";
 
 /// One of those, the share of a kind of failure that is survived, or a metric of the table.
 /// @throws InputError
 MetricInfo ReviewMetric(const std::string& name);
+
+bool IsDowntime(const MetricInfo& metric);
 
 /// Whether a metric is one of SurvivalReadings.
 bool IsSurvival(const MetricInfo& metric);

@@ -390,7 +390,7 @@ void
 AddImpliedSurvival(std::vector<Objective>& objectives)
 {
     const auto isOfFailures = [](const MetricInfo& metric) {
-        return metric.name != DOWNTIME && !IsOfHealthyCluster(metric);
+        return !IsDowntime(metric) && !IsOfHealthyCluster(metric);
     };
     if (std::ranges::none_of(objectives, IsSurvival, &Objective::metric) &&
         std::ranges::any_of(objectives, isOfFailures, &Objective::metric))

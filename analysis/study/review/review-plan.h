@@ -14,6 +14,7 @@ struct ReviewInput
     std::string file; //!< For commands.
     ScenarioReader read;
     std::vector<std::string> settings;
+    std::string name = {}; //!< For its column. If it is empty, its members and sites describe it.
 };
 
 struct ReviewOptions

@@ -45,6 +45,12 @@ CellOfKind(const ReviewedLayout& layout, std::size_t kind)
         for (const auto i : each.trials)
         {
             runs.insert(i);
+            const auto& readings = layout.trials[i].effect.readings;
+            if (const auto evicted = readings.find(MetricNamed("pods_evicted").path);
+                evicted != readings.end())
+            {
+                cell.podsEvicted = std::max(cell.podsEvicted, evicted->second.value);
+            }
             if (!cell.worst ||
                 layout.trials[i].effect.Severity() > layout.trials[*cell.worst].effect.Severity())
             {
@@ -73,7 +79,8 @@ ResultsOfLayout(const ReviewedLayout& layout, std::size_t replications)
     }
     if (!layout.scenario.failureRates.empty())
     {
-        results.downtime = ExpectedDowntimeOf(layout, replications);
+        results.downtime = ExpectedDowntimeOf(Service::API, layout, replications);
+        results.etcdDowntime = ExpectedDowntimeOf(Service::ETCD, layout, replications);
     }
     for (std::size_t r = 0; r < replications; ++r)
     {
@@ -81,6 +88,10 @@ ResultsOfLayout(const ReviewedLayout& layout, std::size_t replications)
         if (results.downtime)
         {
             results.scores[r].byPath[DOWNTIME] = results.downtime->totals[r];
+        }
+        if (results.etcdDowntime)
+        {
+            results.scores[r].byPath[ETCD_DOWNTIME] = results.etcdDowntime->totals[r];
         }
     }
     return results;
@@ -99,6 +110,7 @@ EmptyScores(const Review& review)
                                       {"degraded_write_mean_ms", ""},
                                       {"degraded_read_mean_ms", ""},
                                       {DOUBLES_SURVIVED, ""},
+                                      {ETCD_DOWNTIME, ""},
                                       {DOWNTIME, ""}})
     {
         auto& metric = scores.emplace_back(Score{ReviewMetric(name)}).metric;

@@ -16,6 +16,7 @@ struct MatrixCell
     std::size_t withoutQuorum = 0;
     std::size_t runs = 0;
     std::optional<std::size_t> worst = {}; //!< An index in ReviewedLayout::trials.
+    double podsEvicted = 0;                //!< In the run with the most.
 };
 
 struct ScoreValue
@@ -42,8 +43,9 @@ struct Score
 
 struct LayoutResults
 {
-    std::vector<MatrixCell> cells; //!< For each of FailureKinds.
-    std::optional<ExpectedDowntime> downtime;
+    std::vector<MatrixCell> cells;            //!< For each of FailureKinds.
+    std::optional<ExpectedDowntime> downtime; //!< Of the API.
+    std::optional<ExpectedDowntime> etcdDowntime;
     Runs scores; //!< For the one comparison.
 };
 

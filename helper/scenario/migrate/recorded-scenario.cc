@@ -30,6 +30,9 @@ GiveDefaultsBefore080(nlohmann::json& scenario, bool hasTls)
                                    {"/default_interfaces", false},
                                    {"/client/tls", hasTls},
                                    {"/member/peer_read_deadline", true},
+                                   {"/member/readyz_interval", "0s"},
+                                   {"/member/watch_progress_notify_interval", "10m"},
+                                   {"/member/drain_clients", false},
                                    {"/workload/arrivals", "even"},
                                    {"/workload/staggered", false},
                                    {"/workload/connections", 1}};
@@ -42,7 +45,19 @@ GiveDefaultsBefore080(nlohmann::json& scenario, bool hasTls)
     {
         GiveOlderValue(scenario, "", setting.c_str(), value);
     }
-    GiveOlderValue(scenario, "/kubernetes", "/api_server/cores", 2);
+    const nlohmann::json ofKubernetes = {{"/api_server/cores", 2},
+                                         {"/api_server/etcd_retries", 0},
+                                         {"/api_server/local_endpoint", false},
+                                         {"/controller_manager/api_rate", "20/s"},
+                                         {"/controller_manager/api_burst", 30},
+                                         {"/load_balancer/checks_etcd", true},
+                                         {"/load_balancer/for_components", false},
+                                         {"/node_controller/zones", true},
+                                         {"/single_process", false}};
+    for (const auto& [setting, value] : ofKubernetes.items())
+    {
+        GiveOlderValue(scenario, "/kubernetes", setting.c_str(), value);
+    }
 }
 
 /// Before 0.6.0, sites shared no lines. An effective scenario of that time spells out every rate.

@@ -125,6 +125,7 @@ EtcdMember::Pause()
         m_process->Pause();
         m_raft->Pause();
         m_tick.Cancel();
+        m_changedTrace();
     }
 }
 
@@ -146,6 +147,7 @@ EtcdMember::Resume()
     {
         return;
     }
+    m_changedTrace();
     if (m_nextTick > Now())
     {
         ScheduleTick(m_nextTick);

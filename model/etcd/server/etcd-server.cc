@@ -22,7 +22,6 @@ constexpr raft::Index MAX_APPLY_GAP = 5000;
 
 // etcdserver/api/v3rpc/rpctypes/error.go
 constexpr const char* ERROR_TOO_LARGE = "etcdserver: request is too large";
-constexpr const char* ERROR_DROPPED = "raft proposal dropped";
 constexpr const char* ERROR_TOO_MANY_OPERATIONS = "etcdserver: too many operations in txn request";
 constexpr const char* ERROR_LEADER_FAILED =
     "etcdserver: request timed out, possibly due to previous leader failure";

@@ -17,7 +17,6 @@ using namespace std::chrono_literals;
 // etcdserver/v3_server.go: readIndexRetryTime (3.4.20 and later)
 constexpr Duration READ_INDEX_RETRY = 500ms;
 // etcdserver/api/v3rpc/rpctypes/error.go
-constexpr const char* ERROR_LEADER_CHANGED = "etcdserver: leader changed";
 
 } // namespace
 

@@ -66,7 +66,7 @@ void
 ClientService::StartProbes()
 {
     const auto interval = ToTime(m_config.readyzInterval);
-    if (interval.IsStrictlyPositive())
+    if (interval.IsStrictlyPositive() && m_config.Version().readyz)
     {
         m_probe = ns3::Simulator::Schedule(
             ns3::Seconds(interval.GetSeconds() * m_self.random()), &ClientService::Probe, this);

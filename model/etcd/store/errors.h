@@ -8,6 +8,8 @@ namespace etcdlab
 
 inline constexpr const char* ERROR_TIMEOUT = "etcdserver: request timed out";
 inline constexpr const char* ERROR_NO_LEADER = "etcdserver: no leader";
+inline constexpr const char* ERROR_LEADER_CHANGED = "etcdserver: leader changed";
+inline constexpr const char* ERROR_DROPPED = "raft proposal dropped";
 inline constexpr const char* ERROR_COMPACTED =
     "etcdserver: mvcc: required revision has been compacted";
 inline constexpr const char* ERROR_NO_SPACE = "etcdserver: mvcc: database space exceeded";

@@ -101,7 +101,7 @@ ApiServerApplication::StartApplication()
 void
 ApiServerApplication::StopApplication()
 {
-    if (m_server != nullptr && m_server->IsRunning())
+    if (m_server != nullptr)
     {
         m_server->Stop();
     }

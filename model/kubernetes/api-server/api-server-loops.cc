@@ -17,7 +17,6 @@ namespace
 
 using namespace std::chrono_literals;
 
-constexpr Duration PROBE_TIMEOUT = 2s; // storagebackend/factory/etcd3.go: health check
 // storagebackend/factory/etcd3.go: dbMetricsMonitorJitter
 constexpr Duration SIZE_INTERVAL = 30s;
 constexpr double SIZE_JITTER = 0.5;
@@ -115,8 +114,8 @@ ApiServerLoops::Start()
     {
         ready.push_back(&*m_readiness);
     }
-    const bool onlyBalancerProbes =
-        config.apiServer.readyzInterval == Duration(0) && m_server.Setup().count > 1;
+    const bool onlyBalancerProbes = config.apiServer.readyzInterval == Duration(0) &&
+                                    m_server.Setup().count > 1 && config.loadBalancer.checksEtcd;
     m_tasks.Start(ProbeReadiness(onlyBalancerProbes ? config.loadBalancer.checkInterval
                                                     : config.apiServer.readyzInterval,
                                  ready));
@@ -148,7 +147,7 @@ ApiServerLoops::Probe(std::vector<EtcdClient*> checks)
     RangeRequest range;
     range.key = "/registry/health";
     const Request read = range;
-    const auto timeout = m_server.Setup().config.apiServer.etcdCheckTimeout.value_or(PROBE_TIMEOUT);
+    const auto timeout = m_server.Setup().config.apiServer.EtcdCheckTimeout();
     for (auto* check : checks)
     {
         // Newer versions repeat the last answer for half the timeout.
@@ -188,7 +187,7 @@ ApiServerLoops::ProbeLiveness(Duration interval)
         failures = m_etcdResponds ? 0 : failures + 1;
         if (failures == FAILURE_THRESHOLD)
         {
-            m_server.RestartUnhealthy();
+            m_server.Exit();
         }
         co_await Sleep(m_etcdResponds ? interval : start + interval - Now());
     }

@@ -1,12 +1,30 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/kubernetes/api-server/api-server-process.h"
 #include "model/kubernetes/api-server/component-client.h"
+#include "model/simulator/clock.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace etcdlab::kube
 {
+
+namespace
+{
+
+// How long a new process waits for etcd. Both were measured with kube-apiserver 1.34.3.
+constexpr Duration CONNECT_LIMIT = std::chrono::seconds(20);
+constexpr Duration FIRST_LIST_LIMIT =
+    std::chrono::seconds(60); // The hook that repairs service IPs.
+
+// A kubelet restarts a container at once, and after that with a back-off (pkg/kubelet/kubelet.go).
+constexpr Duration FIRST_BACK_OFF = std::chrono::seconds(10);
+constexpr Duration MAX_BACK_OFF = std::chrono::seconds(300);
+constexpr Duration BACK_OFF_RESET = std::chrono::seconds(600);
+/// To stop the container and to start the process. It is an assumption.
+constexpr Duration MIN_RESTART_TIME = std::chrono::seconds(10);
+
+} // namespace
 
 ns3::LogComponent ApiServer::g_log("ApiServer", __FILE__);
 
@@ -24,15 +42,20 @@ ApiServer::ApiServer(ApiServerSetup setup, ClusterData& data)
                &m_log,
                [this] { return Random(); },
                [this] { return m_nextStream++; },
-               [this] { return m_process->loops->ProgressWhenSynced(); }},
-      m_process(std::make_unique<Process>(m_access, data))
+               [this] { return m_process->loops->ProgressWhenSynced(); },
+               data.onWrite ? std::bind_front(data.onWrite, m_setup.number)
+                            : decltype(m_access.onWrite)(),
+               m_setup.config.apiServer.etcdRetries}
 {
+    SetEndpoints(m_setup.endpoints);
+    m_process = std::make_unique<Process>(m_access, data);
     m_random->SetStream(m_nextStream++);
     Assemble();
 }
 
 ApiServer::~ApiServer()
 {
+    m_restart.Cancel();
     for (auto& [number, call] : m_calls)
     {
         call.timeout.Cancel();
@@ -117,6 +140,8 @@ ApiServer::Start()
         Assemble();
     }
     m_process->started = true;
+    m_started = Now();
+    EndWaiting();
     if (const auto& version = *m_access.version; version.limitsConcurrency)
     {
         m_process->levels = std::make_unique<PriorityLevels>(
@@ -128,10 +153,22 @@ ApiServer::Start()
         m_data.feed.Follow(*Storages(type).front()->GetCacher(), type);
     }
     m_process->tasks.Start(Run());
+    m_data.onProcessChange();
 }
 
 void
 ApiServer::Stop()
+{
+    EndWaiting();
+    m_backOff = Duration{0};
+    if (m_process)
+    {
+        EndProcess();
+    }
+}
+
+void
+ApiServer::EndProcess()
 {
     m_process->listener.reset();
     for (const auto& [number, call] : std::exchange(m_calls, {}))
@@ -153,11 +190,17 @@ ApiServer::Stop()
         }
     }
     m_process.reset();
+    m_data.onProcessChange();
 }
 
 void
 ApiServer::SetEndpoints(std::vector<Endpoint> endpoints)
 {
+    const auto local = std::ranges::find(endpoints, m_setup.node, &Endpoint::node);
+    if (m_setup.config.apiServer.localEndpoint && local != endpoints.end() && endpoints.size() > 1)
+    {
+        endpoints.push_back(Endpoint(*local));
+    }
     m_setup.endpoints = endpoints;
     m_access.endpoints = std::move(endpoints);
 }
@@ -173,6 +216,9 @@ ApiServer::Run()
     }
     process.nodePorts.Start();
     const auto types = process.built;
+    const auto& first = process.resources.at(types.front()).storages.front()->Client();
+    process.tasks.Start(ExitUnless(
+        CONNECT_LIMIT, [&process, &first] { return process.listener || first.IsConnected(); }));
     for (const auto* type : types)
     {
         for (const auto& storage : process.resources.at(type).storages)
@@ -185,6 +231,8 @@ ApiServer::Run()
         }
     }
     process.listener = std::make_unique<ApiListener>(*this);
+    const auto* pods = Storages(m_data.types.Get("pods")).front()->GetCacher();
+    process.tasks.Start(ExitUnless(FIRST_LIST_LIMIT, [pods] { return pods->Cache().IsReady(); }));
     process.loops->Connect();
     process.bootstrap->Start([&process] {
         process.definitions->Start();
@@ -219,7 +267,7 @@ bool
 ApiServer::PassesReadyz() const
 {
     return m_process && !m_isShuttingDown && m_process->bootstrap->IsDone() &&
-           m_process->loops->EtcdResponds();
+           (m_process->loops->EtcdResponds() || !m_setup.config.loadBalancer.checksEtcd);
 }
 
 bool
@@ -239,14 +287,41 @@ ApiServer::Dial(const ns3::Ptr<ns3::Node>& from, Network::ConnectHandler connect
     m_setup.network->Connect(from, m_setup.node, API_PORT, {}, std::move(connected));
 }
 
+Task<>
+ApiServer::ExitUnless(Duration limit, std::function<bool()> hasSucceeded)
+{
+    co_await Sleep(limit);
+    if (!hasSucceeded())
+    {
+        Exit();
+    }
+}
+
 void
-ApiServer::RestartUnhealthy()
+ApiServer::Exit()
 {
     ns3::Simulator::ScheduleNow(m_process->life.Guard([this] {
-        m_livenessRestarts.push_back(Now());
-        Stop();
-        Start();
+        if (Now() - m_started > BACK_OFF_RESET)
+        {
+            m_backOff = Duration{0};
+        }
+        const auto delay = std::max(m_backOff, MIN_RESTART_TIME);
+        m_backOff = std::clamp(2 * m_backOff, FIRST_BACK_OFF, MAX_BACK_OFF);
+        m_exits.push_back({.node = "", .site = "", .start = Now()});
+        m_restart = ns3::Simulator::Schedule(ToTime(delay), &ApiServer::Start, this);
+        EndProcess();
     }));
+}
+
+/// It no longer waits for its kubelet, if it did.
+void
+ApiServer::EndWaiting()
+{
+    m_restart.Cancel();
+    if (!m_exits.empty() && !m_exits.back().end)
+    {
+        m_exits.back().end = Now();
+    }
 }
 
 RangeAllocator&

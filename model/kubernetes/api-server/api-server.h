@@ -59,6 +59,7 @@ struct ComponentOptions
  * (PriorityLevels), and share its CPU cores.
  *
  * It can be stopped and started again, as when its flags change. Its machine, log and clients stay.
+ * It exits if it starts without etcd or keeps failing /livez, and its kubelet then restarts it.
  *
  * Not modelled: authentication, webhooks.
  */
@@ -75,6 +76,7 @@ class ApiServer : public ApiBackend
     void Start();
 
     /// End the process. Components get no answer until the next Start, and their watches end.
+    /// Its kubelet does not restart it. It need not be running.
     void Stop();
 
     /// Use these etcd members after the next Start. Call it between Stop and Start.
@@ -110,10 +112,16 @@ class ApiServer : public ApiBackend
     bool Accept(ByteStreamPtr stream) override;
     void Dial(const ns3::Ptr<ns3::Node>& from, Network::ConnectHandler connected) override;
 
-    /// When its kubelet restarted it because /livez kept failing.
-    const std::vector<Duration>& LivenessRestarts() const
+    /// The times from each exit until the restart.
+    const std::vector<NodeOutage>& Exits() const
     {
-        return m_livenessRestarts;
+        return m_exits;
+    }
+
+    /// If it waits for its kubelet to restart it: when it was last started.
+    std::optional<Duration> LastFailedStart() const
+    {
+        return m_restart.IsExpired() ? std::nullopt : std::optional(m_started);
     }
 
     /// The sum of all CPU time that it has used.
@@ -172,8 +180,8 @@ class ApiServer : public ApiBackend
     /// Likewise, after it has got a seat. `done` gets 429 if it does not.
     void Serve(std::shared_ptr<const ApiCall> call, const Caller& caller, ApiClient::Done done);
 
-    /// The liveness probe has failed too often.
-    void RestartUnhealthy();
+    /// The process ends in an event of its own, and its kubelet restarts it after a back-off.
+    void Exit();
 
     /// The type's registry; nullptr if it is not served. The first call for a custom type makes it.
     RegistryStore* RegistryOf(const ResourceType& type);
@@ -207,6 +215,9 @@ class ApiServer : public ApiBackend
 
     void Assemble();
     Task<> Run();
+    void EndProcess();
+    void EndWaiting();
+    Task<> ExitUnless(Duration limit, std::function<bool()> hasSucceeded);
     Resource& Build(const ResourceType& type);
     void MakeRegistry(Resource& resource);
     void Execute(std::shared_ptr<const ApiCall> call, Context context, std::uint64_t number);
@@ -226,7 +237,10 @@ class ApiServer : public ApiBackend
     std::uint64_t m_lastCall = 0;
     bool m_hasPower = true;
     bool m_isShuttingDown = false;
-    std::vector<Duration> m_livenessRestarts;
+    std::vector<NodeOutage> m_exits; //!< They do not name the node.
+    Duration m_started{0};
+    Duration m_backOff{0}; //!< Of its kubelet, for the next restart.
+    ns3::EventId m_restart;
     Duration m_cpuTime{0};
     std::unique_ptr<Process> m_process; //!< null while it is stopped
     static ns3::LogComponent g_log;     //!< NS_LOG=ApiServer

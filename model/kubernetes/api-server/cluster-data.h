@@ -2,13 +2,16 @@
 // What the API servers of one cluster share, apart from etcd.
 #pragma once
 
+#include "model/etcd/kv-messages.h"
 #include "model/kubernetes/api-server/change-feed.h"
 #include "model/kubernetes/api/cluster-history.h"
 #include "model/kubernetes/api/object.h"
+#include "model/kubernetes/api/request-log.h"
 #include "model/kubernetes/api/service-ip-range.h"
 #include "model/kubernetes/kubernetes-config.h"
 
 #include <cstdint>
+#include <functional>
 
 namespace etcdlab::kube
 {
@@ -43,6 +46,10 @@ struct ClusterData
     ChangeFeed feed;
     std::map<std::string, QueuedRequests> priorityLevels;
     std::vector<const ComponentClient*> kubelets; //!< The clients of those that run.
+    /// Called when an API server has started or ended.
+    std::function<void()> onProcessChange = [] {};
+    /// Called when a write to etcd has ended, with the number of its API server. It may be unset.
+    std::function<void(std::uint64_t, const EtcdRequest&, const Request&, const KvReply*)> onWrite;
 };
 
 } // namespace etcdlab::kube

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/kubernetes/api-server/etcd-client.h"
 
+#include "model/etcd/store/errors.h"
 #include "model/simulator/clock.h"
 
 #include <ns3/event-id.h>
@@ -50,7 +51,8 @@ struct EtcdClient::Pending
     EtcdRequest record;
     Done done;
     std::uint32_t attempts = 0;
-    GrpcChannel::CallId call = 0; //!< the last attempt
+    std::uint32_t repetitions = 0; //!< Those for EtcdAccess::retries.
+    GrpcChannel::CallId call = 0;  //!< the last attempt
     ns3::EventId deadline;
 };
 
@@ -82,17 +84,25 @@ EtcdClient::Start()
     m_channel.Start();
 }
 
+bool
+EtcdClient::IsConnected() const
+{
+    for (std::size_t i = 0; i < m_channel.Endpoints().size(); ++i)
+    {
+        if (m_channel.IsReady(i))
+        {
+            return true;
+        }
+    }
+    return false;
+}
+
 Later<bool>
 EtcdClient::Connected()
 {
     return Later<bool>([this](Later<bool>::Callback done) {
         m_channel.OnChange([this, done = std::move(done)]() mutable {
-            bool ready = false;
-            for (std::size_t i = 0; i < m_channel.Endpoints().size(); ++i)
-            {
-                ready = ready || m_channel.IsReady(i);
-            }
-            if (ready && done)
+            if (done && IsConnected())
             {
                 std::exchange(done, nullptr)(true);
             }
@@ -154,13 +164,7 @@ EtcdClient::Try(const std::shared_ptr<Pending>& pending)
             {
                 return;
             }
-            const auto& response = result.response;
-            const bool repeatable = pending->record.rpc == "Range";
-            const auto wait =
-                m_retry && !result.Ok()
-                    ? m_retry->Next(pending->attempts, repeatable, response.code, response.error)
-                    : std::nullopt;
-            if (wait)
+            if (const auto wait = RetryDelay(*pending, result))
             {
                 ns3::Simulator::Schedule(ToTime(*wait), m_life.Guard([this, pending] {
                     if (pending->done)
@@ -175,6 +179,33 @@ EtcdClient::Try(const std::shared_ptr<Pending>& pending)
         }));
 }
 
+/// Unset if the result is final.
+std::optional<Duration>
+EtcdClient::RetryDelay(Pending& pending, const RpcResult& result)
+{
+    constexpr Duration FIRST_DELAY = std::chrono::milliseconds(300); // etcd3retry: DefaultRetry
+    if (result.Ok())
+    {
+        return std::nullopt;
+    }
+    const auto& response = result.response;
+    const bool isRead = pending.record.rpc == "Range";
+    if (const auto delay =
+            m_retry ? m_retry->Next(pending.attempts, isRead, response.code, response.error)
+                    : std::nullopt)
+    {
+        return delay;
+    }
+    const bool hadNoEffect =
+        response.error == ERROR_NO_LEADER || response.error == ERROR_LEADER_CHANGED ||
+        response.error == ERROR_DROPPED || (isRead && response.code == GrpcCode::UNAVAILABLE);
+    if (!hadNoEffect || pending.repetitions == m_access.retries)
+    {
+        return std::nullopt;
+    }
+    return FIRST_DELAY * (1 << pending.repetitions++);
+}
+
 void
 EtcdClient::Ended(Pending& pending, const RpcResult& result)
 {
@@ -185,7 +216,9 @@ EtcdClient::Ended(Pending& pending, const RpcResult& result)
     answer.error = result.response.error;
     record.responseBytes = result.response.bytes;
     record.outcome = "ok";
-    if (const auto* reply = dynamic_cast<const KvReply*>(result.response.body.get()))
+    const auto* reply = dynamic_cast<const KvReply*>(result.response.body.get());
+    const auto& call = static_cast<const KvCall&>(*pending.request.body);
+    if (reply != nullptr)
     {
         answer.response = &reply->response;
         record.member = RequestLog::Name(reply->member);
@@ -193,11 +226,15 @@ EtcdClient::Ended(Pending& pending, const RpcResult& result)
     }
     else
     {
-        record.member = RequestLog::Name(static_cast<const KvCall&>(*pending.request.body).sentTo);
+        record.member = RequestLog::Name(call.sentTo);
         record.outcome = RequestLog::Name(answer.error.empty() ? GrpcCodeName(answer.code)
                                                                : std::string_view(answer.error));
     }
     m_access.log->Add(record);
+    if (m_access.onWrite && std::holds_alternative<TxnRequest>(call.request))
+    {
+        m_access.onWrite(record, call.request, reply);
+    }
     const auto done = std::exchange(pending.done, nullptr);
     done(answer);
 }

@@ -39,6 +39,9 @@ struct EtcdAccess
     std::function<double()> random;           //!< uniform in [0, 1)
     std::function<std::int64_t()> newStream;  //!< numbers of random streams
     std::function<bool()> progressWhenSynced; //!< whether all endpoints' etcd is known to have it
+    /// Called when a write has ended. The reply is nullptr if it failed.
+    std::function<void(const EtcdRequest&, const Request&, const KvReply*)> onWrite;
+    std::uint64_t retries = 0; //!< See ApiServerConfig::etcdRetries.
 };
 
 /**
@@ -60,6 +63,9 @@ class EtcdClient
 
     /// Becomes true with the first connection. Await it after Start.
     Later<bool> Connected();
+
+    /// Whether it has a connection to any endpoint.
+    bool IsConnected() const;
 
     /// How a call ended: an answer, or the error and its text.
     struct Result
@@ -94,6 +100,7 @@ class EtcdClient
 
     void Call(Request request, std::string_view kind, const Context& context, Done done);
     void Try(const std::shared_ptr<Pending>& pending);
+    std::optional<Duration> RetryDelay(Pending& pending, const RpcResult& result);
     void Ended(Pending& pending, const RpcResult& result);
 
     const EtcdAccess& m_access;

@@ -39,7 +39,7 @@ struct LeaseTerm
 /// The gaps between the terms of each component, by their starts. @param terms in order of time
 std::vector<LostLock> GapsBetween(const std::vector<LeaseTerm>& terms, Duration now);
 
-/// A time in which a worker was NotReady, or the load balancer did not use an API server.
+/// A time in which a worker was NotReady, or an API server was not used or did not run.
 struct NodeOutage
 {
     std::string node;
@@ -76,7 +76,7 @@ struct ClusterHistory
 {
     std::vector<LeaseTerm> leaseTerms;
     std::vector<NodeOutage> markedDown;       //!< Of API servers.
-    std::vector<NodeOutage> livenessRestarts; //!< Likewise, without ends.
+    std::vector<NodeOutage> livenessRestarts; //!< From the exit of an API server until its restart.
     std::vector<NodeOutage> notReady;
     std::vector<Eviction> evictions;
     /// Zones in which the node controller slowed or stopped evictions. A zone's name may be empty.

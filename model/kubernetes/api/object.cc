@@ -100,7 +100,10 @@ ObjectTable::Decode(const KeyValue& kv)
 void
 ObjectTable::Forget(const Value& value)
 {
-    m_objects.erase(value.id);
+    if (!m_keepsAll)
+    {
+        m_objects.erase(value.id);
+    }
 }
 
 } // namespace etcdlab::kube

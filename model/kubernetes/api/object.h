@@ -100,9 +100,16 @@ class ObjectTable
 
     void Forget(const Value& value);
 
+    /// Forget nothing from now on, because a restored cluster may have any earlier value.
+    void KeepAll()
+    {
+        m_keepsAll = true;
+    }
+
   private:
     std::map<std::uint64_t, ObjectPtr> m_objects;
     std::uint64_t m_next = 1;
+    bool m_keepsAll = false;
 };
 
 } // namespace etcdlab::kube

@@ -4,6 +4,7 @@
 #include "model/kubernetes/cluster/controller.h"
 #include "model/kubernetes/versions.h"
 
+#include <algorithm>
 #include <stdexcept>
 #include <utility>
 
@@ -13,9 +14,7 @@ namespace etcdlab::kube
 namespace
 {
 
-// --kube-api-qps and --kube-api-burst, of each controller and of the scheduler
-constexpr double CONTROLLER_RATE = 20;
-constexpr int CONTROLLER_BURST = 30;
+// --kube-api-qps and --kube-api-burst of the scheduler
 constexpr double SCHEDULER_RATE = 50;
 constexpr int SCHEDULER_BURST = 100;
 
@@ -43,11 +42,14 @@ struct Cluster::ControllerManager
                   [this, &cluster, node](const std::string& name) {
                       const bool own = cluster.m_config.serviceAccountCredentials &&
                                        version.controllerTokens && name != "tokens-controller";
-                      const auto rate = name == "generic-garbage-collector"
-                                            ? static_cast<double>(version.collectorRate)
-                                            : CONTROLLER_RATE;
+                      auto [rate, burst] = cluster.m_config.controllers;
+                      if (name == "generic-garbage-collector")
+                      {
+                          rate *= static_cast<double>(version.collectorRate) /
+                                  ControllerManagerConfig().apiRate;
+                      }
                       return LimitClient(cluster.m_makeClient(name, node),
-                                         {rate, CONTROLLER_BURST, own ? name : ""});
+                                         {rate, static_cast<int>(burst), own ? name : ""});
                   },
                   cluster.m_names,
                   cluster.m_random,
@@ -112,7 +114,8 @@ Cluster::Cluster(ClusterConfig config, MakeClientAt makeClient, Random random)
       m_phases(m_observer.For("pods")),
       m_record(m_observer.For("nodes"), m_observer.For("pods")),
       m_nodeControl(std::make_shared<NodeControl>(
-          NodeControl{m_config.nodeController, m_config.controlPlane}))
+          NodeControl{m_config.nodeController,
+                      m_config.isHosted ? std::vector<ControlPlaneNode>() : m_config.controlPlane}))
 {
     if (m_config.sites.empty())
     {
@@ -159,11 +162,16 @@ Cluster::StartComponent(const std::string& name)
     for (const auto& node : m_config.controlPlane)
     {
         setup.nodes.push_back(node.name);
+        if (!node.isInCluster())
+        {
+            setup.stopped.insert(node.name);
+        }
     }
+    setup.onLostLease = m_config.onLostLease;
     if (m_config.leaderElection)
     {
         const auto [duration, deadline, period] = m_config.election.Timers(name == KUBE_SCHEDULER);
-        setup.releases = m_config.election.ReleasesAtShutdown(name == KUBE_SCHEDULER);
+        setup.releases = name == KUBE_SCHEDULER && m_version.schedulerReleases;
         setup.election = {
             *m_config.leaderElection, "", "", m_version.readsLocks, duration, deadline, period};
     }
@@ -186,6 +194,12 @@ Cluster::Start()
     {
         StartComponent<ControllerManager>(KUBE_CONTROLLER_MANAGER);
     }
+}
+
+bool
+Cluster::AreComponentsWorking() const
+{
+    return std::ranges::all_of(m_components, &ElectedComponent::IsWorking);
 }
 
 void

@@ -39,6 +39,10 @@ struct ClusterConfig
     /// The number of workers in each site. If there are any, `nodes` is ignored.
     std::map<std::string, std::uint64_t> sites = {};
     NodeControllerConfig nodeController = {};
+    ControllerManagerConfig controllers = {};
+    bool isHosted = false; //!< If so, the control-plane nodes count in no zone.
+    /// Called when a scheduler or controller manager has failed to renew its lease. It may be unset.
+    std::function<void(const std::string& node)> onLostLease = {};
 };
 
 /**
@@ -76,6 +80,9 @@ class Cluster
 
     /// Until now, without what only the API servers and the load balancer know.
     ClusterHistory History() const;
+
+    /// Whether a scheduler and a controller manager work, as far as the cluster has them.
+    bool AreComponentsWorking() const;
 
     /// Stop or start the scheduler and the controller manager of a control-plane node.
     void SetNodeRunning(const std::string& node, bool running);

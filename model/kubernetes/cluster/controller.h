@@ -34,6 +34,7 @@ struct ControlPlaneNode
     std::string name;
     std::string site = {};
     std::function<bool()> isReady = [] { return true; };
+    std::function<bool()> isInCluster = [] { return true; }; //!< It may join or leave.
 };
 
 /// What the node controller needs. It outlives the controller manager's processes.

@@ -6,7 +6,8 @@ namespace etcdlab::kube
 
 ElectedComponent::ElectedComponent(Setup setup, std::vector<LeaseTerm>& terms)
     : m_setup(std::move(setup)),
-      m_terms(terms)
+      m_terms(terms),
+      m_stopped(m_setup.stopped)
 {
     if (!m_setup.election)
     {
@@ -28,6 +29,15 @@ ElectedComponent::SetRunning(const std::string& node, bool running)
         m_instances.erase(node);
     }
     StartMissing();
+}
+
+bool
+ElectedComponent::IsWorking() const
+{
+    return std::ranges::any_of(m_instances, [this](const auto& each) {
+        const auto& term = each.second.term;
+        return term && m_terms[*term].working;
+    });
 }
 
 /// A real holder ends before its API server and etcd do. Here all stop at once, so another node takes the request.
@@ -95,6 +105,10 @@ ElectedComponent::Start(const std::string& node)
     const auto lost = [this, node, &instance] {
         EndTerm(instance, instance.elector->RenewalStart(), true);
         instance.tasks.Start(Exit(node));
+        if (m_setup.onLostLease)
+        {
+            m_setup.onLostLease(node);
+        }
     };
     instance.elector.reset();
     instance.client = m_setup.makeClient(node);

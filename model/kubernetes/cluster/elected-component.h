@@ -28,7 +28,9 @@ class ElectedComponent
         /// Starts the work of the holder, which calls `working` after it has listed.
         std::function<std::shared_ptr<void>(const std::string& node, std::function<void()> working)>
             makeProcess;
-        bool releases = false; //!< Its lease, at a shutdown.
+        bool releases = false;              //!< Its lease, at a shutdown.
+        std::set<std::string> stopped = {}; //!< The nodes that do not run at first.
+        std::function<void(const std::string& node)> onLostLease = {}; //!< It may be unset.
     };
 
     /// Starts it. @param terms takes its terms, and must outlive this object
@@ -36,6 +38,9 @@ class ElectedComponent
 
     /// A node has stopped, or has started again.
     void SetRunning(const std::string& node, bool running);
+
+    /// Whether an instance holds the lease and has listed.
+    bool IsWorking() const;
 
     /// A node is about to shut down in order.
     void Release(const std::string& node);

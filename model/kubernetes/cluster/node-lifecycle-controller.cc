@@ -256,6 +256,10 @@ class NodeLifecycleController : public Controller
         }
         for (const auto& node : m_control->controlPlane)
         {
+            if (!node.isInCluster())
+            {
+                continue;
+            }
             if (node.isReady() || !m_seen.contains(node.name))
             {
                 m_seen[node.name] = Now();

@@ -17,7 +17,7 @@ class ApiBackend
 
     virtual bool AcceptsConnections() const = 0;
 
-    /// Whether it has started, and its last check of etcd succeeded.
+    /// Whether it has started, and its last check of etcd succeeded if the load balancer asks for that.
     virtual bool PassesReadyz() const = 0;
 
     /// Take the server's end of a connection that uses no network. @return false if it is refused

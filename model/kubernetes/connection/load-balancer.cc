@@ -9,7 +9,11 @@ namespace etcdlab::kube
 namespace
 {
 
-constexpr Duration ETCD_CHECK_TIMEOUT = std::chrono::seconds(2); // --etcd-readycheck-timeout
+bool
+CanHoldAddress(const LoadBalancer::Backend& backend)
+{
+    return backend.isConfigured && backend.server->PassesReadyz();
+}
 
 } // namespace
 
@@ -17,9 +21,9 @@ LoadBalancer::LoadBalancer(LoadBalancerConfig config,
                            std::vector<Backend> backends,
                            const std::function<double()>& random)
     : m_config(std::move(config)),
-      m_backends(std::move(backends)),
-      m_up(m_backends.size(), true)
+      m_backends(std::move(backends))
 {
+    std::ranges::transform(m_backends, std::back_inserter(m_up), &Backend::isConfigured);
     if (m_config.IsVirtualIp())
     {
         m_tasks.Start(HoldAddress());
@@ -39,12 +43,9 @@ LoadBalancer::Pick(ApiBackend* preferred, const ApiBackend* failed)
     {
         return m_backends[m_next].server;
     }
-    for (std::size_t backend = 0; backend < m_backends.size(); ++backend)
+    if (preferred != nullptr && IsUp(preferred))
     {
-        if (m_backends[backend].server == preferred && m_up[backend])
-        {
-            return preferred;
-        }
+        return preferred;
     }
     for (std::size_t tries = 0; tries < m_backends.size(); ++tries)
     {
@@ -55,6 +56,37 @@ LoadBalancer::Pick(ApiBackend* preferred, const ApiBackend* failed)
         }
     }
     return nullptr;
+}
+
+std::size_t
+LoadBalancer::IndexOf(const ApiBackend* server) const
+{
+    return static_cast<std::size_t>(std::ranges::find(m_backends, server, &Backend::server) -
+                                    m_backends.begin());
+}
+
+bool
+LoadBalancer::IsUp(const ApiBackend* server) const
+{
+    return m_up.at(IndexOf(server));
+}
+
+void
+LoadBalancer::SetConfigured(const ApiBackend* server, bool isConfigured)
+{
+    const auto backend = IndexOf(server);
+    m_backends[backend].isConfigured = isConfigured;
+    m_up[backend] = isConfigured;
+    if (isConfigured)
+    {
+        return;
+    }
+    const auto next = std::ranges::find_if(m_backends, CanHoldAddress);
+    if (m_config.IsVirtualIp() && m_next == backend && next != m_backends.end())
+    {
+        MoveAddress(IndexOf(next->server));
+    }
+    DropConnections(server);
 }
 
 std::uint64_t
@@ -84,12 +116,14 @@ LoadBalancer::CheckHealth(std::size_t backend, Duration first)
         {
             co_await Sleep(std::min(m_config.checkInterval, LoadBalancerConfig::CONNECT_TIMEOUT));
         }
-        else if (!passes && server->AcceptsConnections() && (contrary > 0 || !m_up[backend]))
+        else if (!passes && m_config.checksEtcd && server->AcceptsConnections() &&
+                 (contrary > 0 || !m_up[backend]))
         {
             // The check waits for etcd. The first failure has already taken this long to show.
-            co_await Sleep(ETCD_CHECK_TIMEOUT);
+            co_await Sleep(m_backends[backend].etcdCheckTimeout);
         }
-        contrary = passes == m_up[backend] ? 0 : contrary + 1;
+        const bool contradicts = m_backends[backend].isConfigured && passes != m_up[backend];
+        contrary = contradicts ? contrary + 1 : 0;
         if (contrary == (passes ? m_config.rise : m_config.fall))
         {
             contrary = 0;
@@ -117,26 +151,32 @@ Task<>
 LoadBalancer::HoldAddress()
 {
     constexpr Duration POLL = std::chrono::milliseconds(100);
-    const auto passes = [](const Backend& backend) { return backend.server->PassesReadyz(); };
+
     auto healthy = Now();
     auto firstFailed = Now();
     while (true)
     {
         co_await Sleep(POLL);
         const auto holder = m_next;
-        healthy = passes(m_backends[holder]) ? Now() : healthy;
-        const auto next = std::ranges::find_if(m_backends, passes);
+        healthy = CanHoldAddress(m_backends[holder]) ? Now() : healthy;
+        const auto next = std::ranges::find_if(m_backends, CanHoldAddress);
         firstFailed = next == m_backends.begin() ? firstFailed : Now();
         const bool returns = holder != 0 && m_config.preempt.value_or(true) &&
                              Now() - firstFailed >= m_config.takeover;
         if ((returns || Now() - healthy >= m_config.takeover) && next != m_backends.end())
         {
-            m_next = static_cast<std::size_t>(next - m_backends.begin());
             healthy = Now();
-            m_markedDown.push_back({m_backends[holder].node, "", Now(), Now()});
-            DropConnections(m_backends[holder].server);
+            MoveAddress(IndexOf(next->server));
         }
     }
+}
+
+void
+LoadBalancer::MoveAddress(std::size_t backend)
+{
+    const auto& holder = m_backends[std::exchange(m_next, backend)];
+    m_markedDown.push_back({holder.node, "", Now(), Now()});
+    DropConnections(holder.server);
 }
 
 void

@@ -25,6 +25,8 @@ class LoadBalancer
     {
         std::string node;
         ApiBackend* server;
+        Duration etcdCheckTimeout = std::chrono::seconds(2); //!< For which a failing check waits.
+        bool isConfigured = true;                            //!< See SetConfigured.
     };
 
     /// @param backends the first one holds the virtual IP. The servers must outlive this object
@@ -42,6 +44,12 @@ class LoadBalancer
     /// @param preferred is taken if it is up. It and `failed` may be nullptr
     ApiBackend* Pick(ApiBackend* preferred, const ApiBackend* failed);
 
+    /// Add an API server that is ready to the configuration, or remove one and close its connections.
+    void SetConfigured(const ApiBackend* server, bool isConfigured);
+
+    /// Whether it would send new connections to this server, if that were its turn.
+    bool IsUp(const ApiBackend* server) const;
+
     /// `drop` is called if the connection must end, unless Forget is called with the result first.
     std::uint64_t Track(const ApiBackend* server, std::function<void()> drop);
     void Forget(std::uint64_t connection);
@@ -55,6 +63,8 @@ class LoadBalancer
   private:
     Task<> CheckHealth(std::size_t backend, Duration first);
     Task<> HoldAddress();
+    std::size_t IndexOf(const ApiBackend* server) const;
+    void MoveAddress(std::size_t backend);
     void DropConnections(const ApiBackend* server);
 
     LoadBalancerConfig m_config;
