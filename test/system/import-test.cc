@@ -156,6 +156,17 @@ TEST_F(Import, PlansAClusterFromFioAndPing)
     EXPECT_EQ(Run("run cluster.json --set workload.count=10 --out planned").code, 0);
 }
 
+TEST_F(Import, SuggestsAFailureOnlyIfTheTopologyIsStated)
+{
+    const std::string files = ETCDLAB_SOURCE_DIR "/test/analysis/real/import/installers/";
+    const auto stated = Run("import " + files + "talos.yaml -o a.json").out;
+    EXPECT_TRUE(stated.starts_with("a.json: 5 members")) << stated;
+    EXPECT_NE(stated.find("--fault"), stated.npos) << stated;
+    const auto assumed = Run("import " + files + "talos-machine.yaml -o b.json").out;
+    EXPECT_TRUE(assumed.starts_with("b.json has an assumed topology")) << assumed;
+    EXPECT_EQ(assumed.find("--fault"), assumed.npos) << assumed;
+}
+
 TEST_F(Import, SaysWhatIsWrongWithAFile)
 {
     const auto wrong = [this](const std::string& arguments) {

@@ -39,6 +39,7 @@ constexpr std::string_view EVIDENCE_FORMAT =
   etcdctl    endpoint status, member list, check perf
   tools      fio with --fdatasync=1, ping, mtr
   flags      a command line, a static pod manifest, a kubeadm or k3s configuration
+  clusters   the files of Talos, talhelper, kops, Cluster API or Bitnami's etcd chart
 )";
 
 struct ImportOptions
@@ -198,12 +199,12 @@ Import(const ImportOptions& options)
     }
     std::vector<std::string> next = {"etcdlab run " + ShellWord(options.out)};
     if (const auto& stalls = diagnosis.logged.slowFsyncs;
-        !stalls.empty()) // The longest, on the leader.
+        !stalls.empty() && !evidence.isTopologyAssumed) // The longest, on the leader.
     {
         next[0] += fmt::format(" --rate 50/s --fault stuck-disk:leader@5s+{:.1f}s",
                                std::ranges::max(stalls).first);
     }
-    if (scenario.kubernetes)
+    if (scenario.kubernetes && !evidence.isTopologyAssumed)
     {
         next[0] += " --fault power-off:leader@10s";
     }

@@ -93,7 +93,8 @@ struct EtcdSettings
     std::optional<std::uint64_t> snapshotCount = {}; //!< 0 is etcd's default.
     std::string release = {};
     std::vector<ListedMember> initialCluster = {};
-    bool hasTextLog = false;    //!< etcd 3.5 removed that format.
+    std::vector<ListedMember> declaredMembers = {}; //!< In the file of an installer.
+    bool hasTextLog = false;                        //!< etcd 3.5 removed that format.
     bool timersChanged = false; //!< Whether the logs show different ones. The last are kept.
     bool isHeartbeatAssumed = false;
     bool isElectionAssumed = false;
@@ -103,10 +104,18 @@ struct EtcdSettings
     /// Of several signs of a distribution, the most specific one counts.
     std::string distribution = {};
     int distributionRank = -1;
+    /// The tool whose file describes the control plane. That file decides the distribution.
+    std::string installer = {};
     bool isExternal = false;     //!< Whether a Kubernetes configuration lists etcd's endpoints.
     std::string kubernetes = {}; //!< Its release.
     std::map<std::string, nlohmann::json> further =
         {}; //!< Values for the scenario, by JSON pointer.
+
+    /// Whether the inputs show how Kubernetes is installed.
+    bool HasControlPlane() const
+    {
+        return !distribution.empty() || !installer.empty();
+    }
 };
 
 struct FioJob
@@ -158,6 +167,7 @@ struct ClusterEvidence
     ReportedStatus status = {};
     std::vector<InputReport> inputs = {};
     std::vector<std::string> assumed = {}; //!< While the inputs were put together.
+    bool isTopologyAssumed = false;        //!< Whether no input shows how many members there are.
 };
 
 } // namespace etcdlab::real

@@ -165,7 +165,10 @@ ReadFurtherFlags(const FlagWords& words,
 {
     constexpr std::size_t MOST_UNUSED = 50;
     const auto before = settings.distribution;
-    NoteDistribution(words, settings);
+    if (settings.installer.empty())
+    {
+        NoteDistribution(words, settings);
+    }
     std::set<std::string> found;
     std::set<std::string> unused;
     for (const auto& word : words.All())

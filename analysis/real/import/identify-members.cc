@@ -253,10 +253,12 @@ class MemberIdentifier
         }
     }
 
-    /// --initial-cluster may be outdated, so it only names members that nothing else shows.
+    /// A configuration may be outdated, so it only names members that nothing else shows.
     void FillUp()
     {
-        const auto& initial = m_evidence.settings.initialCluster;
+        const auto& settings = m_evidence.settings;
+        const bool isDeclared = !settings.declaredMembers.empty();
+        const auto& initial = isDeclared ? settings.declaredMembers : settings.initialCluster;
         const auto wanted = std::min(initial.size(), MOST_IMPORTED_MEMBERS + 1);
         for (const auto& member : initial)
         {
@@ -266,7 +268,7 @@ class MemberIdentifier
             }
         }
         const auto shown = Size();
-        if (shown == wanted && m_evidence.settings.isExternal)
+        if (shown > 0 && shown == wanted && (isDeclared || settings.isExternal))
         {
             return;
         }
@@ -279,11 +281,12 @@ class MemberIdentifier
             return;
         }
         const bool exists = shown > 0 || !m_evidence.logs.empty() || m_evidence.perf ||
-                            (!m_evidence.settings.distribution.empty() && m_evidence.links.empty());
+                            (settings.HasControlPlane() && m_evidence.links.empty());
         while (exists && (Size() < USUAL_MEMBERS || Size() % 2 == 0))
         {
             m_listed.push_back({NewId(), FreeName({})});
         }
+        m_evidence.isTopologyAssumed = shown == 0 || Size() > shown;
         if (Size() > shown)
         {
             m_evidence.assumed.push_back(

@@ -7,6 +7,7 @@
 #include "analysis/real/import/imported-kubernetes.h"
 #include "analysis/real/import/imported-links.h"
 #include "analysis/real/import/peer-links.h"
+#include "helper/scenario/distribution.h"
 #include "helper/scenario/modelled-versions.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
@@ -153,6 +154,25 @@ PlannedMembers(const std::map<std::string, PingResult>& links)
     return {names.begin(), names.end()};
 }
 
+/// Describes the release of etcd that a scenario gets if no input shows one.
+std::string
+AssumedRelease(const EtcdSettings& settings)
+{
+    const auto preset =
+        DefaultsOfDistribution(settings.distribution).value("member", nlohmann::json());
+    if (preset.contains("version"))
+    {
+        return fmt::format("etcd {}, the default of {}",
+                           preset["version"].get<std::string>(),
+                           settings.distribution);
+    }
+    if (settings.HasControlPlane() || !settings.kubernetes.empty())
+    {
+        return "the release of etcd that upstream Kubernetes pairs with its version";
+    }
+    return "etcd " + MemberConfig().version;
+}
+
 class Importer
 {
   public:
@@ -208,7 +228,7 @@ class Importer
         {
             const auto names = PlannedMembers(m_evidence.links);
             m_scenario["topology"] = {{"members", names}};
-            m_result.answer = "a planned cluster";
+            m_result.answer = output::CountText(static_cast<double>(names.size()), "member");
             m_result.assumed.push_back("members " + Joined(names) + " and an API server \"api\"");
             m_result.assumed.emplace_back(
                 "the default disk, CPU and workload, unless they are listed as measured");
@@ -282,11 +302,7 @@ class Importer
         }
         else
         {
-            const auto& settings = m_evidence.settings;
-            m_result.assumed.push_back(
-                settings.distribution.empty() && settings.kubernetes.empty()
-                    ? "etcd " + MemberConfig().version
-                    : "the release of etcd that upstream Kubernetes pairs with its version");
+            m_result.assumed.push_back(AssumedRelease(m_evidence.settings));
         }
         m_result.answer += hasLeader ? ", " + m_members.leader + " is the leader" : "";
         if (version && !version->note.empty())

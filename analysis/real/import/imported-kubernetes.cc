@@ -57,17 +57,22 @@ AddKubernetes(const ClusterEvidence& evidence, ImportedCluster& imported)
     {
         imported.taken.push_back(SpokenList(values));
     }
-    if (!settings.distribution.empty())
+    if (settings.HasControlPlane())
     {
-        scenario["distribution"] = settings.distribution;
+        const bool hasDistribution = !settings.distribution.empty();
+        if (hasDistribution)
+        {
+            scenario["distribution"] = settings.distribution;
+        }
         const bool isStacked =
             IsStacked(evidence) && !scenario.contains("workload") && !evidence.perf;
         scenario["topology"]["type"] = isStacked ? "stacked" : "external";
-        imported.answer += fmt::format(
-            " ({}{})", settings.distribution, isStacked ? ", with an API server on each" : "");
+        imported.answer += fmt::format(" ({}{})",
+                                       hasDistribution ? settings.distribution : settings.installer,
+                                       isStacked ? ", with an API server on each" : "");
         imported.assumed.push_back(
             fmt::format("the defaults of {} for all other settings{}",
-                        settings.distribution,
+                        hasDistribution ? settings.distribution : "etcd and Kubernetes",
                         isStacked ? "" : ", and one API server on a node of its own"));
     }
     if (settings.distribution == "k3s")
@@ -75,7 +80,7 @@ AddKubernetes(const ClusterEvidence& evidence, ImportedCluster& imported)
         imported.assumed.emplace_back("embedded etcd, which k3s runs only if its first server has "
                                       "cluster-init (otherwise it uses SQLite)");
     }
-    if (!hasOwnLoad && (scenario.contains("kubernetes") || !settings.distribution.empty() ||
+    if (!hasOwnLoad && (scenario.contains("kubernetes") || settings.HasControlPlane() ||
                         !settings.kubernetes.empty()))
     {
         scenario["kubernetes"]["version"] =
@@ -90,7 +95,7 @@ AddKubernetes(const ClusterEvidence& evidence, ImportedCluster& imported)
 bool
 IsStacked(const ClusterEvidence& evidence)
 {
-    return !evidence.settings.distribution.empty() && !evidence.settings.isExternal &&
+    return evidence.settings.HasControlPlane() && !evidence.settings.isExternal &&
            std::ranges::none_of(evidence.links, [](const auto& link) {
                return link.first.starts_with("api-") || link.first.ends_with("-api");
            });

@@ -4,6 +4,7 @@
 #include "analysis/input/line-scan.h"
 #include "analysis/output/text.h"
 #include "analysis/real/import/identify-members.h"
+#include "analysis/real/import/installer-config.h"
 #include "analysis/real/import/log-collector.h"
 #include "analysis/real/import/member-pages.h"
 #include "analysis/real/import/tool-output.h"
@@ -322,6 +323,7 @@ EvidenceReader::Read(std::istream& input, const std::string& origin, bool isOnDi
     std::ranges::move(ReadFio(rest), std::back_inserter(m_evidence.fio));
     ReadEtcdctl(rest, m_evidence);
     std::ranges::move(ReadPings(rest), std::back_inserter(m_evidence.pings));
+    ReportKubesprayInventory(rest);
     ReadEtcdFlags(rest, m_evidence.settings);
     ReportRest(rest, beyond);
     m_evidence.inputs.push_back(std::move(rest.report));

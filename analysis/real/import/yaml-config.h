@@ -13,7 +13,9 @@ namespace etcdlab::real
  * parser's business. Templates, excerpts and command lines are no valid YAML, and stay as they are. Each line has the
  * number of its source.
  *
- * @param settings takes the members of kubeadm's external etcd
+ * If a document is the file of an installer (installer-config.h), the result has only that document's flags.
+ *
+ * @param settings takes the members of kubeadm's external etcd, and what an installer's file declares
  */
 std::vector<InputLine> FlattenedYaml(const std::vector<InputLine>& lines,
                                      EtcdSettings& settings,

@@ -111,6 +111,22 @@ ListPart(const std::string& label, const std::vector<std::string>& lines)
     return FieldsPart(std::move(fields));
 }
 
+Headline
+ClusterHeadline(const real::ClusterEvidence& evidence,
+                const real::ImportedCluster& imported,
+                const std::string& file)
+{
+    if (!evidence.isTopologyAssumed)
+    {
+        return {file + ": " + imported.answer + "."};
+    }
+    return {.sentence = fmt::format("{} has an assumed topology, because no input states it: {}.",
+                                    file,
+                                    imported.answer),
+            .why = "Before you simulate failures, add the output of `etcdctl member list` to the "
+                   "inputs, or correct the scenario's topology."};
+}
+
 } // namespace
 
 Document
@@ -119,7 +135,7 @@ ImportDocument(const real::ClusterEvidence& evidence,
                const real::Diagnosis& diagnosis,
                const std::string& file)
 {
-    const Headline cluster{file + ": " + imported.answer + "."};
+    const auto cluster = ClusterHeadline(evidence, imported, file);
     const auto elections = ElectionVerdict(evidence, diagnosis);
     const auto disks = DiskVerdict(evidence, diagnosis);
     const bool hasDump = std::ranges::any_of(
