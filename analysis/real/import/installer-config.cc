@@ -28,8 +28,8 @@ struct Installer
     const char* distribution; //!< Empty if scenarios have none for it.
 };
 
-constexpr Installer TALOS = {"a Talos machine configuration", "Talos", "kubeadm"};
-constexpr Installer TALHELPER = {"a talhelper configuration", "Talos", "kubeadm"};
+constexpr Installer TALOS = {"a Talos machine configuration", "Talos", "talos"};
+constexpr Installer TALHELPER = {"a talhelper configuration", "Talos", "talos"};
 constexpr Installer KOPS = {"a kops cluster", "kops", ""};
 constexpr Installer CLUSTER_API = {"a KubeadmControlPlane", "Cluster API", "kubeadm"};
 constexpr Installer ETCD_CHART = {"the values of etcd's Helm chart", "", ""};

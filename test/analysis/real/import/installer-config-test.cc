@@ -41,7 +41,7 @@ ReportsSkipped(const ClusterEvidence& evidence, const std::string& part)
 TEST(InstallerFiles, TalhelperListsTheControlPlaneNodes)
 {
     const auto evidence = InstallerEvidence("talos.yaml");
-    ExpectImported(evidence, R"({"distribution": "kubeadm", "kubernetes": {"version": "1.34"},
+    ExpectImported(evidence, R"({"distribution": "talos", "kubernetes": {"version": "1.34"},
         "topology": {"type": "stacked", "members": ["ash", "elm", "fir", "oak", "yew"]},
         "member": {"heartbeat_interval": "250ms", "election_timeout": "2.5s"}})");
     EXPECT_FALSE(evidence.isTopologyAssumed);
@@ -51,7 +51,7 @@ TEST(InstallerFiles, TalhelperListsTheControlPlaneNodes)
 TEST(InstallerFiles, AnEntryOfTalhelperMayBeSeveralMachines)
 {
     const auto evidence = InstallerEvidence("talhelper-group.yaml");
-    ExpectImported(evidence, R"({"distribution": "kubeadm", "kubernetes": {"version": "1.36"},
+    ExpectImported(evidence, R"({"distribution": "talos", "kubernetes": {"version": "1.36"},
         "topology": {"type": "stacked", "members": ["192.0.2.1", "192.0.2.2", "192.0.2.3"]},
         "member": {"election_timeout": "3s"}})");
     EXPECT_TRUE(
@@ -71,7 +71,7 @@ TEST(InstallerFiles, AnInvalidPatchIsReportedAsNotRead)
 TEST(InstallerFiles, ATalosMachineStatesNoTopology)
 {
     const auto evidence = InstallerEvidence("talos-machine.yaml");
-    ExpectImported(evidence, R"({"distribution": "kubeadm",
+    ExpectImported(evidence, R"({"distribution": "talos",
         "kubernetes": {"version": "1.33", "node_controller": {"grace_period": "20s"}},
         "topology": {"type": "stacked", "members": ["e1", "e2", "e3"]},
         "member": {"version": "3.6.4", "heartbeat_interval": "500ms", "election_timeout": "5s"}})");
