@@ -30,7 +30,7 @@ class WatchedLink
     WatchedLink(EtcdMember& member, const MessagePath& path, Duration heartbeat)
         : m_path(path),
           m_shortest(ShortestThatMatters(heartbeat)),
-          m_interval(heartbeat / 4)
+          m_heartbeat(heartbeat)
     {
         for (const auto& [link, direction] : path.hops)
         {
@@ -67,13 +67,18 @@ class WatchedLink
         {
             m_samples.pop_front();
         }
-        m_before = m_samples.front().second;
+        // A sender that has timed out may stall again without a further loss, until it gets an acknowledgement.
+        // So the losses before a late message, and before those that come with it, still count.
+        if (m_heartbeat / 2 < silence && silence < m_heartbeat + TcpConfig().minRto)
+        {
+            m_before = m_samples.front().second;
+        }
     }
 
     void Sample()
     {
         m_samples.emplace_back(Now(), LogWeight());
-        ns3::Simulator::Schedule(ToTime(m_interval), &WatchedLink::Sample, this);
+        ns3::Simulator::Schedule(ToTime(m_heartbeat / 4), &WatchedLink::Sample, this);
     }
 
     /// The logarithm of how much likelier all losses so far are with the true loss.
@@ -97,11 +102,11 @@ class WatchedLink
 
     const MessagePath& m_path;
     Duration m_shortest; //!< silences that no timers turn into elections are shorter
-    Duration m_interval;
+    Duration m_heartbeat;
     Duration m_delay{0};
     std::vector<double> m_losses;                      //!< by hop
     std::deque<std::pair<Duration, double>> m_samples; //!< of LogWeight
-    double m_before = 0; //!< LogWeight when the leader sent what was heard last
+    double m_before = 0; //!< LogWeight when the leader sent the last message that was on time
 };
 
 /// The transport "message", without background traffic and traces. Queue disciplines then matter little.
