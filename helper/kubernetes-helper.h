@@ -69,6 +69,9 @@ class KubernetesHelper
     /// Whether an API server is ready, and gets connections.
     bool IsServing(const std::string& node) const;
 
+    /// Whether an API server is stopped only because it could not use etcd, and will try again.
+    bool WaitsForEtcd(const std::string& node) const;
+
     /// The earliest ApiServer::LastFailedStart, or Duration::max().
     Duration FirstFailedStart() const;
 
@@ -128,6 +131,13 @@ class KubernetesHelper
     kube::ClusterHistory History() const;
 
   private:
+    /// The arguments of FollowMember.
+    struct SharedProcess
+    {
+        ns3::Ptr<EtcdMember> member;
+        std::function<Undo()> exit;
+    };
+
     void UpdateComponents(const std::string& node);
     void ExitProcess(const std::string& node);
     kube::ClusterConfig ConfigOfCluster(const std::vector<std::string>& controlPlane);
@@ -155,7 +165,7 @@ class KubernetesHelper
     std::map<std::string, int> m_unpowered;         //!< likewise
     std::map<std::string, int> m_held;              //!< by how many calls of HoldProcesses
     std::set<std::string> m_outsideCluster;         //!< nodes that have yet to join, or have left
-    std::map<std::string, std::function<Undo()>> m_exitProcess; //!< by node, see FollowMember
+    std::map<std::string, SharedProcess> m_sharedProcesses; //!< by node
     std::vector<kube::NodeOutage> m_processExits;
     std::map<std::string, ns3::EventId> m_shutdowns; //!< when each API server finishes its own
     std::vector<Duration> m_cpuBefore;               //!< each API server's, at the begin

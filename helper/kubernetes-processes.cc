@@ -141,7 +141,7 @@ KubernetesHelper::FollowMember(const ns3::Ptr<EtcdMember>& member, std::function
     {
         return;
     }
-    m_exitProcess[node] = std::move(exit);
+    m_sharedProcesses[node] = {member, std::move(exit)};
     const auto apply = m_life.Guard([this, node, release = std::make_shared<Undo>()](bool runs) {
         if (runs && *release)
         {
@@ -174,17 +174,18 @@ KubernetesHelper::ExitProcess(const std::string& node)
 {
     static constexpr Duration RESTART_DELAY = std::chrono::seconds(5); // k3s.service: RestartSec
     const auto isExiting = [&node](const auto& exit) { return exit.node == node && !exit.end; };
-    if (!m_exitProcess.contains(node) || std::ranges::any_of(m_processExits, isExiting))
+    if (!m_sharedProcesses.contains(node) || std::ranges::any_of(m_processExits, isExiting))
     {
         return;
     }
     const auto number = m_processExits.size();
     m_processExits.push_back({node, "", Now()});
     ns3::Simulator::ScheduleNow(m_life.Guard([this, node, number] {
-        RunAt(Now() + RESTART_DELAY, m_life.Guard([this, number, start = m_exitProcess.at(node)()] {
-            m_processExits[number].end = Now();
-            start();
-        }));
+        RunAt(Now() + RESTART_DELAY,
+              m_life.Guard([this, number, start = m_sharedProcesses.at(node).exit()] {
+                  m_processExits[number].end = Now();
+                  start();
+              }));
     }));
 }
 
@@ -193,6 +194,19 @@ KubernetesHelper::IsServing(const std::string& node) const
 {
     const auto* server = ServerOn(node);
     return server->PassesReadyz() && (!m_balancer || m_balancer->IsUp(server));
+}
+
+bool
+KubernetesHelper::WaitsForEtcd(const std::string& node) const
+{
+    if (IsNodeStopped(node))
+    {
+        return false;
+    }
+    const auto shared = m_sharedProcesses.find(node);
+    return ServerOn(node)->LastFailedStart() ||
+           (shared != m_sharedProcesses.end() && shared->second.member->IsRunning() &&
+            !shared->second.member->IsReady());
 }
 
 Duration

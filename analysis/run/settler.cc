@@ -225,8 +225,12 @@ Settler::TrySettling() const
         return BadShare(m_scenario, m_load.Requests(), half);
     };
     const Window last{end - horizon, end};
+    // The probe of the API sees the end of an outage only with its next response.
+    const auto lag = m_scenario.kubernetes
+                         ? kube::PROBE_INTERVAL + m_scenario.deadline.value_or(DEFAULT_DEADLINE)
+                         : Duration{0};
     const bool isQuiet =
-        last.start >= m_lastChange && HalvesAreAlike(last, SHARES_ALIKE, badShareIn);
+        last.start >= m_lastChange + lag && HalvesAreAlike(last, SHARES_ALIKE, badShareIn);
     if (const auto settling = isQuiet ? SettlingIn(last) : std::nullopt)
     {
         return settling;

@@ -23,7 +23,8 @@ UPGRADED = re.compile("|".join([
     r"/\d+/utilization=.*",  # It is derived from rounded columns of lines.csv.
 ]))
 # Defaults that were wrong. Only a stored run keeps them.
-CORRECTED = re.compile(r"/(automatic.*|transport|leader|default_interfaces|client/tls|kubernetes/api_server/cores|"
+CORRECTED = re.compile(r"/(automatic.*|transport|leader|default_interfaces|client/tls|"
+                       r"kubernetes/(api_server/cores|node_controller/zones)|"
                        r"workload/(rate|arrivals|staggered|connections)|.*/(queue|peer_read_deadline))")
 # 0.1.0 also saved the settings of policies that the scenario does not use. These are left out on reading.
 UNUSED = re.compile(r".*/(client/pinned_endpoint|proxy/(listen_address|pinned_target)|"

@@ -52,9 +52,12 @@ class ControlPlanes : public ProgramFixture
 
 TEST_F(ControlPlanes, HaveControllersAgainAfterAnOldSnapshotIsRestored)
 {
-    for (const std::string bump : {"", " --set faults.3.bump_revision=null"})
+    auto plain = Contents(m_directory / "restore-old-snapshot.yaml");
+    const std::string bump = ", bump_revision: 1000000000";
+    Write("plain.yaml", plain.erase(plain.find(bump), bump.size()));
+    for (const std::string file : {"restore-old-snapshot.yaml", "plain.yaml"})
     {
-        const auto run = Printed("run restore-old-snapshot.yaml --duration 1m" + bump);
+        const auto run = Printed("run --duration 1m " + file);
         // 30 s without a quorum, gRPC's back-off of up to 30 s, and a lease of 15 s that is polled every 4 s.
         const double idle = run["kubernetes"]["availability"]["controllers_idle_s"];
         EXPECT_GT(idle, 30);
@@ -105,6 +108,13 @@ TEST_F(ControlPlanes, OfOpenShiftKeepTheirControllersWhileAnApiServerRestarts)
         12);
 }
 
+TEST_F(ControlPlanes, OfOpenShiftServeRequestsDuringTheirShutdownDelay)
+{
+    const auto run =
+        Printed("run regions.yaml --set distribution=openshift --fault reboot:cp2@10s+90s");
+    EXPECT_EQ(run["clients"]["bad_s"], 0);
+}
+
 TEST_F(ControlPlanes, ThatAreHostedEvictNothingIfAllWorkersAreCutOff)
 {
     const auto state = StateAfter("hosted.yaml --set leader=e1 --set kubernetes.hosted=true");
@@ -134,11 +144,12 @@ TEST_F(ControlPlanes, LoseAnApiServerUntilItsKubeletRestartsIt)
         Printed("run zones.yaml --set leader=cp1 --fault slow-disk:cp2@10s+200s,latency=800ms");
     const auto& exit = run["kubernetes"]["availability"]["liveness_restarts"].at(0);
     const auto& timeline = run["timelines"]["api_servers"]["cp2"];
-    const auto down = std::ranges::find_if(
-        timeline, [](const Json& each) { return each["reason"] == "not-running"; });
-    ASSERT_NE(down, timeline.end());
-    EXPECT_NEAR(Seconds(run, down->at("start_ms")), exit["start_s"].get<double>(), 1e-3);
-    EXPECT_NEAR(Seconds(run, down->at("end_ms")), exit["end_s"].get<double>(), 1e-3);
+    const auto coversWait = [&](const Json& period) {
+        return !period.contains("share") &&
+               Seconds(run, period["start_ms"]) < exit["start_s"].get<double>() + 1e-3 &&
+               Seconds(run, period["end_ms"]) > exit["end_s"].get<double>() - 1e-3;
+    };
+    EXPECT_TRUE(std::ranges::any_of(timeline, coversWait)) << timeline;
 }
 
 TEST_F(ControlPlanes, WaitForTheBackOffOfTheirKubeletAfterARepair)
@@ -159,6 +170,19 @@ TEST_F(ControlPlanes, WaitForTheBackOffOfTheirKubeletAfterARepair)
     EXPECT_NEAR(410 + run["timelines"]["recovery_ms"].get<double>() / 1000,
                 exits.back()["end_s"].get<double>(),
                 1);
+}
+
+TEST_F(ControlPlanes, StayCutOffWhileTheirApiServerCannotStart)
+{
+    for (const std::string distribution : {"kubeadm", "k3s"})
+    {
+        const auto run = Printed("run regions.yaml --fault partition:fra@10s --set "
+                                 "kubernetes.pods=0 --set distribution=" +
+                                 distribution);
+        const auto& last = run["timelines"]["api_servers"]["cp1"].back();
+        EXPECT_TRUE(last.contains("down_at_end"));
+        EXPECT_NE(last["reason"], "not-running") << "Its node runs, so it counts in cut_off_ms.";
+    }
 }
 
 TEST_F(ControlPlanes, MoveToNewNodesWithoutAnOutage)

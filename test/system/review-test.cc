@@ -39,7 +39,7 @@ class Reviews : public ProgramFixture
 TEST_F(Reviews, TellZonesFromRegions)
 {
     const auto review = Reviewed("zones.yaml five.yaml --objective 'survive single'");
-    EXPECT_EQ(review["answer"], "Only one layout meets the objective: B (5 members in 3 regions).");
+    EXPECT_EQ(review["answer"], "Only one layout meets the objective: B (five).");
     EXPECT_EQ(review["why"].get<std::string>().find("A loses its quorum if region ams is lost."),
               0U);
     EXPECT_EQ(review["single_failures_survived"][0]["value"], 6);
@@ -360,8 +360,7 @@ TEST_F(Reviews, ShareTheirObjectivesWithRunAndCompare)
     EXPECT_EQ(Run("run zones.yaml" + lost).code, 0);
     EXPECT_EQ(Run("run zones.yaml --objective 'outage_ms<=1h' -o kept" + lost).code, 5);
     EXPECT_TRUE(std::filesystem::exists(m_directory / "kept/summary.json"));
-    EXPECT_EQ(Run("compare zones.yaml three.yaml --objective 'survive region-loss'" + lost).code,
-              0);
+    EXPECT_EQ(Run("compare zones.yaml three.yaml --objective 'survive site-loss'" + lost).code, 0);
     EXPECT_EQ(Run("compare results/zones results/three --objective 'survive two-nodes'").code, 5);
     const auto healthy = Run("run zones.yaml --duration 1s --json --objective 'outage_ms<=5s' "
                              "--objective 'write_mean_ms<1ms'");

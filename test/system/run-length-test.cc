@@ -63,8 +63,9 @@ TEST_F(LengthOfRun, CoversTheEvictionsOfALostSite)
 // The node controller taints a node every 10 s, so the last pod is evicted after 50 + 1,300 + 300 s.
 TEST_F(LengthOfRun, CoversTheEvictionsOfALargeZone)
 {
-    const auto run = Summarized("k.yaml --set topology.workers.c=130 --set kubernetes.pods=132 "
-                                "--fault site-loss:c@10s --duration 12s");
+    const auto run = Summarized(
+        "k.yaml --set topology.workers.c=130 --set kubernetes.pods=132 "
+        "--set kubernetes.node_controller.zones=true --fault site-loss:c@10s --duration 12s");
     EXPECT_EQ(run["kubernetes"]["availability"]["nodes_not_ready"], 130);
     EXPECT_EQ(run["kubernetes"]["availability"]["pods_evicted"], 130);
     EXPECT_NEAR(run["pod_downtime_s"], 1650, 60);
@@ -323,8 +324,10 @@ TEST_F(LengthOfRun, LetsTheWorstRunOfASweepCount)
     ASSERT_EQ(sweep.code, 0) << sweep.err;
     const auto table = Run("export csv s.db").out;
     EXPECT_NE(table.find(",failed,failed,failed,"), std::string::npos) << table;
-    EXPECT_NE(Run("plot s.db --y failover_ms").err.find("no failover_ms in 10 of 20 runs"),
-              std::string::npos);
+
+    EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                        "no end of outage_ms before a repair in 10 of 20 runs",
+                        Run("plot s.db --y outage_ms").err);
 }
 
 // An election takes at least 0.9 s after a crash, and keepalive 40 s after a pause.

@@ -196,6 +196,10 @@ AssumedKubernetes(const Scenario& scenario)
                      ? " with the virtual IP (which needs one layer-2 network)"
                      : ", a load balancer that never fails");
     }
+    if (ProbesApi(scenario) && !scenario.topology.workers.empty() && !config.nodeController.zones)
+    {
+        text += ", no zone labels";
+    }
     return text + (config.apiServer.separateEvents
                        ? ", events in a second etcd cluster that responds at once"
                        : "");

@@ -96,6 +96,11 @@ class ApiServer : public ApiBackend
         m_isShuttingDown = is;
     }
 
+    bool IsShuttingDown() const
+    {
+        return m_isShuttingDown;
+    }
+
     /// To cut the power, call this before Stop.
     void SetPower(bool on)
     {
