@@ -62,11 +62,6 @@ class EndpointHistory
                 m_known.erase(node); // nobody asks there any more
             }
         }
-        if (HasEffect(type, {FaultEffect::ADDS_MEMBER}) &&
-            Contains(m_scenario.AllApiServers(), fault.Target()))
-        {
-            m_known[fault.Target()] = {fault.Target()};
-        }
         if (HasEffect(type, {FaultEffect::REMOVES_MEMBER}) && m_known.size() > 1 &&
             LeavesWithItsMember(m_scenario, fault.Target()))
         {
@@ -88,7 +83,13 @@ class EndpointHistory
             NoteOldCluster(fault);
         }
         m_isNewCluster = m_isNewCluster || HasEffect(type, {FaultEffect::BEGINS_CLUSTER});
+        const bool voted = Contains(m_scope.members, fault.Target());
         made->Follow(fault, m_scope);
+        if (!voted && Contains(m_scope.members, fault.Target()) &&
+            Contains(m_scenario.AllApiServers(), fault.Target()))
+        {
+            m_known.try_emplace(fault.Target(), std::vector{fault.Target()});
+        }
         ++m_struck;
         Note(MomentOf(fault));
     }

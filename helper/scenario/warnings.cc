@@ -214,6 +214,13 @@ WarnOfUpgrades(const Scenario& scenario, std::vector<Warning>& warnings)
     }
 }
 
+bool
+RewindsRevision(const FaultConfig& fault)
+{
+    return HasEffect(fault.type.name, {FaultEffect::RESTORES_SNAPSHOT}) &&
+           fault.Find<std::uint64_t>("bump_revision").value_or(0) == 0;
+}
+
 } // namespace
 
 std::vector<Warning>
@@ -277,6 +284,13 @@ CodedScenarioWarnings(const Scenario& scenario, bool ofTimeouts)
     for (const auto& message : LostEndpoints(scenario))
     {
         warnings.push_back({"lost-endpoints", message});
+    }
+    if (scenario.kubernetes && std::ranges::any_of(scenario.faults, RewindsRevision))
+    {
+        warnings.push_back({"no-revision-bump",
+                            "after restore-snapshot, the API servers' caches keep objects that are "
+                            "gone and miss changes, so controllers act on old data. Add "
+                            "bump_revision: 1000000000 to the fault"});
     }
     return warnings;
 }

@@ -64,6 +64,8 @@ TEST_F(ControlPlanes, HaveControllersAgainAfterAnOldSnapshotIsRestored)
         EXPECT_LT(idle, 80);
         // In the 290 s after the snapshot, two components alone renew their leases every 2 s.
         EXPECT_GT(run["outcomes"]["writes_lost"], 290);
+        EXPECT_EQ(run["warnings"].dump().find("no-revision-bump") != std::string::npos,
+                  file == "plain.yaml");
     }
 }
 
@@ -192,6 +194,7 @@ TEST_F(ControlPlanes, MoveToNewNodesWithoutAnOutage)
         const auto run = Printed("run migrate.yaml --set member.database_size=10MB" + load);
         const auto& timelines = run["timelines"];
         EXPECT_EQ(timelines["api_servers_lost"], 0);
+        EXPECT_EQ(run["warnings"].dump().find("lost-endpoints"), std::string::npos);
         EXPECT_LT(run["clients"]["bad_s"], 1)
             << "Only the transfer of leadership may drop a write.";
         for (const std::string number : {"1", "2", "3"})

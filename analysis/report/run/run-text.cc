@@ -259,8 +259,9 @@ LatencyFields(const Summary& run,
 
 /// "3.2 bad seconds: 96 requests did not succeed within 1 s". Empty if there was no reason to ask.
 std::string
-ClientsText(const RunFacts& facts)
+ClientsText(const Summary& run)
 {
+    const auto& facts = run.facts;
     const auto clients = facts.clients.value_or(ClientView());
     if (!facts.clients ||
         (facts.faults.empty() && !facts.bottleneck && clients.bad == clients.badWhileHealthy))
@@ -268,7 +269,7 @@ ClientsText(const RunFacts& facts)
         return "";
     }
     return clients.bad == 0 ? "every request succeeded within " + SpokenTime(clients.deadline)
-           : HarmToClients(facts).lastingShare > 0
+           : HarmToClients(facts).lastingShare > 0 || run.kubernetes
                ? BadSecondsText(facts)
                : fmt::format("{}: {} did not succeed within {}",
                              BadSecondsText(facts),
@@ -346,7 +347,7 @@ RegisteredMetricFields(const Summary& run)
 Part
 ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, bool details)
 {
-    std::vector<Field> fields = {{"Clients", ClientsText(run.facts)}};
+    std::vector<Field> fields = {{"Clients", ClientsText(run)}};
     const auto add = [&fields](const std::vector<Field>& more) {
         fields.insert(fields.end(), more.begin(), more.end());
     };

@@ -125,6 +125,10 @@ WarningKinds()
             "lost-endpoints",
             NONE,
             "an API server is left without a running member, or with members of two clusters"),
+        OfScenario(
+            "no-revision-bump",
+            NONE,
+            "a snapshot is restored under Kubernetes without a revision bump, so caches are stale"),
     });
     return KINDS;
 }
