@@ -37,7 +37,7 @@ TEST_F(Program, FitFindsDelaysAndProxyCost)
 TEST_F(Program, FitVariesRttsCountsSizesAndBandwidths)
 {
     Write("ideal.json", R"({"default_link": {"rtt": "10ms"}, "leader": "e1", "transport": "message",
-        "member": {"disk": "ideal", "cpu": "ideal"}, "client": {"balancer": "pinned"},
+        "member": {"disk": "ideal", "cpu": "ideal"}, "client": {"balancer": "pinned", "tls": false},
         "workload": {"count": 200, "arrivals": "even"}, "default_interfaces": false})");
     const auto fitted = [&](const std::string& scenario, const std::string& step) {
         Write("plan.yaml", "steps: [{scenario: " + scenario + ", " + step + "}]");

@@ -42,6 +42,7 @@ ReactionsTo(const SilenceWatch& watch, const ElectionRules& rules, double errors
                          [](const auto& a, const auto& b) { return a.length < b.length; });
     const double unseen =
         errors > 0 && longest != watch.silences.end() ? 3 * longest->weight / observed : 0;
+    const auto canvass = rules.preVote ? watch.roundTrip : Duration{0};
     Reactions reactions;
     for (auto timeout = ticks; timeout < 2 * ticks; ++timeout)
     {
@@ -50,7 +51,7 @@ ReactionsTo(const SilenceWatch& watch, const ElectionRules& rules, double errors
         for (const auto& [length, weight] : watch.silences)
         {
             // A silence of x intervals has x ticks, as the mean over their phase.
-            const double heard = ToSeconds(length) / ToSeconds(rules.heartbeat);
+            const double heard = ToSeconds(length - canvass) / ToSeconds(rules.heartbeat);
             const double chance =
                 std::clamp(heard - static_cast<double>(timeout) + 1, 0.0, 1.0) * weight / observed;
             rate += chance;

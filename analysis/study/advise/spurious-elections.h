@@ -60,7 +60,8 @@ struct SpuriousElections
  * timeouts. That is played through, up to 400 times.
  *
  * Without PreVote, a candidate ends the leader's term. With PreVote it needs the votes of a majority,
- * and whoever heard the leader within an election timeout refuses. The leader refuses as well.
+ * and whoever heard the leader within an election timeout refuses. The leader refuses as well. The votes
+ * take about a round trip, and the candidate gives up if it hears the leader meanwhile.
  *
  * A leader also steps down by itself if it heard no majority in an election timeout (tickHeartbeat:
  * MsgCheckQuorum). A link loses answers as often as heartbeats. While a leader waits for its disk, it

@@ -51,6 +51,7 @@ struct SilenceWatch
 {
     Duration observed{0};                //!< simulated time
     std::vector<LeaderSilence> silences; //!< those that may matter
+    Duration roundTrip{0};               //!< of the link that caused them, if one did
 };
 
 /// What the checkers found in one random scenario.

@@ -41,6 +41,7 @@ class WatchedLink
                 link->SetLoss(direction, WATCHED_LOSS);
             }
             m_delay += link->Delay(direction);
+            watch.roundTrip += link->Delay(0) + link->Delay(1);
         }
         member.TraceConnectWithoutContext(
             "Heard", ns3::Callback<void, ns3::Time>([this](const ns3::Time& silence) {

@@ -213,7 +213,7 @@ TEST(Install, ACrashOfTheLeaderIsReportedAsAnOutage)
     EXPECT_GE(longest, outcomes.leaderless);
     EXPECT_LE(longest, outcomes.leaderless + std::chrono::seconds(10));
     const auto json = SummaryJson(summary)["outcomes"];
-    EXPECT_FALSE(json.contains("writes_lost"));
+    EXPECT_EQ(json["writes_lost"], 0);
     EXPECT_EQ(ParseSummary(SummaryText(summary), "summary.json"), summary);
 }
 

@@ -4,4 +4,4 @@ leader: e1
 transport: message
 default_interfaces: false
 member: {disk: block-storage, quota_backend_bytes: 0B}
-workload: {value_size: 200KiB}
+workload: {value_size: 200KiB, arrivals: even}
