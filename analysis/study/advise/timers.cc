@@ -53,7 +53,8 @@ FromJson(const nlohmann::ordered_json& json)
     std::vector<SilenceWatch> watches;
     for (const auto& each : json)
     {
-        SilenceWatch watch{Duration(each[0].get<std::int64_t>()), {}, Duration(each[2].get<std::int64_t>())};
+        SilenceWatch watch{
+            Duration(each[0].get<std::int64_t>()), {}, Duration(each[2].get<std::int64_t>())};
         for (const auto& silence : each[1])
         {
             watch.silences.push_back(

@@ -51,7 +51,7 @@ struct SilenceWatch
 {
     Duration observed{0};                //!< simulated time
     std::vector<LeaderSilence> silences; //!< those that may matter
-    Duration roundTrip{0};               //!< of the link that caused them, if one did
+    Duration roundTrip{0}; //!< the mean of the link that caused them, with retransmissions
 };
 
 /// What the checkers found in one random scenario.

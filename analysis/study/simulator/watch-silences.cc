@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cmath>
 #include <deque>
+#include <numeric>
 
 namespace etcdlab::study
 {
@@ -43,6 +44,10 @@ class WatchedLink
             m_delay += link->Delay(direction);
             watch.roundTrip += link->Delay(0) + link->Delay(1);
         }
+        // A lost request or response is sent again after a retransmission timeout.
+        const double losses = 2 * std::accumulate(m_losses.begin(), m_losses.end(), 0.0);
+        watch.roundTrip +=
+            std::chrono::round<Duration>(losses * (TcpConfig().minRto + watch.roundTrip));
         member.TraceConnectWithoutContext(
             "Heard", ns3::Callback<void, ns3::Time>([this](const ns3::Time& silence) {
                 Heard(ToDuration(silence));
