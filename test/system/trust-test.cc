@@ -175,7 +175,7 @@ TEST_P(LeaderLossTrials, AreDistributedAsTheTimersSay)
     {
         for (const auto& group : reference.groups)
         {
-            const Observation lan{"leader-loss", "lan", {"member.version=" + version}};
+            const Observation lan{"leader-loss", "reference-lan", {"member.version=" + version}};
             if (KillsLeaders(group) && group.figures[0].run == lan)
             {
                 ExpectMet(group, observatory);

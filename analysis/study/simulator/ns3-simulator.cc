@@ -39,12 +39,15 @@ PutThroughSurvivor(Scenario& scenario)
             "a failover trial needs a fixed leader and at least two other members");
     }
     scenario.proxy.reset();
+    const auto tls = scenario.client.tls;
     scenario.client = {};
+    scenario.client.tls = tls;
     scenario.client.endpoints = "all";
     const auto& survivor = members[0] == scenario.leader ? members[1] : members[0];
     scenario.client.balancer = {"pinned", {{"pinned_endpoint", survivor}}};
     scenario.workload = {};
     scenario.workload.rate = 1s / PUT_INTERVAL;
+    scenario.workload.arrivals = "even";
     scenario.workload.count = GIVE_UP / PUT_INTERVAL;
     scenario.workload.warmup = 0;
 }
