@@ -22,14 +22,14 @@ constexpr std::size_t FEW_LINES = 7;   // so many differ in colour
 constexpr std::size_t FEW_PANELS = 12; // so many fit on a page
 
 /// A parameter's last word, or all of them if another parameter ends the same way.
+/// @param free see FreeParameters
 std::string
-ShortName(const ReportedSweep& sweep, std::size_t parameter)
+ShortName(const ReportedSweep& sweep, std::size_t parameter, const std::vector<std::size_t>& free)
 {
     const auto last = [&sweep](std::size_t each) {
         const auto name = ParameterName(sweep, each);
         return name.substr(name.find_last_of("./") + 1);
     };
-    const auto free = FreeParameters(sweep);
     const bool twice = std::any_of(free.begin(), free.end(), [&](auto other) {
         return other != parameter && last(other) == last(parameter);
     });
@@ -41,9 +41,12 @@ ShortName(const ReportedSweep& sweep, std::size_t parameter)
 
 /// As people write it: "3 members", "0.5 % loss", "concurrency 4", "no nagle", "round-robin".
 std::string
-ValueWords(const ReportedSweep& sweep, const ReportedPoint& point, std::size_t parameter)
+ValueWords(const ReportedSweep& sweep,
+           const ReportedPoint& point,
+           std::size_t parameter,
+           const std::vector<std::size_t>& free)
 {
-    auto name = ShortName(sweep, parameter);
+    auto name = ShortName(sweep, parameter, free);
     auto value = ParameterValue(point, parameter);
     if (point.texts.empty() && name.ends_with(" ms")) // a column's name: the plan is not known
     {
@@ -142,7 +145,7 @@ ChooseAxes(const ReportedSweep& sweep, const output::PlotChoice& choice, const s
         std::erase(free, parameter);
         return parameter;
     };
-    PlotAxes axes;
+    PlotAxes axes{.free = free};
     if (!x.empty())
     {
         axes.x = take(FindParameter(sweep, x));
@@ -192,26 +195,22 @@ ChooseAxes(const ReportedSweep& sweep, const output::PlotChoice& choice, const s
 }
 
 std::string
-ChoiceWords(const ReportedSweep& sweep,
-            const ReportedPoint& point,
-            const std::vector<std::size_t>& parameters)
+ChoiceWords(const ReportedSweep& sweep, const ReportedPoint& point, std::size_t parameter)
 {
-    return output::Join(parameters, ", ", [&](const auto parameter) {
-        return ValueWords(sweep, point, parameter);
-    });
+    return ValueWords(sweep, point, parameter, FreeParameters(sweep));
 }
 
 output::PlotRow
 RowOfPoint(const ReportedSweep& sweep, const ReportedPoint& point, const PlotAxes& axes)
 {
-    output::PlotRow row{.panel = ChoiceWords(sweep, point, axes.panels),
-                        .line = ChoiceWords(sweep, point, axes.lines),
+    const auto words = [&](std::size_t parameter) {
+        return ValueWords(sweep, point, parameter, axes.free);
+    };
+    output::PlotRow row{.panel = output::Join(axes.panels, ", ", words),
+                        .line = output::Join(axes.lines, ", ", words),
                         .x = axes.x ? ValueText(point.values[*axes.x]) : "",
                         .parameters = nlohmann::ordered_json::object()};
-    for (const auto parameter : axes.lines)
-    {
-        row.factors.push_back(ValueWords(sweep, point, parameter));
-    }
+    std::ranges::transform(axes.lines, std::back_inserter(row.factors), words);
     for (std::size_t i = 0; i < sweep.parameters.size(); ++i)
     {
         if (axes.x || std::ranges::count(axes.panels, i) + std::ranges::count(axes.lines, i) > 0)

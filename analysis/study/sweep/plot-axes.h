@@ -31,9 +31,10 @@ std::string FindValue(const ReportedSweep& sweep,
 
 struct PlotAxes
 {
-    std::optional<std::size_t> x; //!< The parameter that changes along a line. A CDF has none.
-    std::vector<std::size_t> panels;
-    std::vector<std::size_t> lines;
+    std::vector<std::size_t> free;     //!< See FreeParameters, which looks at every point.
+    std::optional<std::size_t> x = {}; //!< The parameter that changes along a line. A CDF has none.
+    std::vector<std::size_t> panels = {};
+    std::vector<std::size_t> lines = {};
 };
 
 /**
@@ -47,10 +48,10 @@ PlotAxes ChooseAxes(const ReportedSweep& sweep,
                     const output::PlotChoice& choice,
                     const std::string& x);
 
-/// A point's values as people write them: "3 members, 0.5 % loss".
+/// A point's value as people write it: "3 members", "0.5 % loss".
 std::string ChoiceWords(const ReportedSweep& sweep,
                         const ReportedPoint& point,
-                        const std::vector<std::size_t>& parameters);
+                        std::size_t parameter);
 
 /// A row with the point's panel, line, x and parameters.
 output::PlotRow RowOfPoint(const ReportedSweep& sweep,

@@ -25,10 +25,10 @@ BaselinePoints::BaselinePoints(ReportedSweep& sweep, const output::PlotBaseline&
     {
         if (isBaseline(point))
         {
-            m_words = ChoiceWords(sweep, point, {m_parameter});
             m_points.emplace(OtherValues(point), point);
         }
     }
+    m_words = ChoiceWords(sweep, *std::ranges::find_if(sweep.points, isBaseline), m_parameter);
     std::erase_if(sweep.points, isBaseline);
     const auto isPaired = [this](const auto& point) {
         return m_points.contains(OtherValues(point));
@@ -43,7 +43,7 @@ BaselinePoints::BaselinePoints(ReportedSweep& sweep, const output::PlotBaseline&
                         baseline.parameter));
     }
     const bool isOne = DistinctValues(sweep, m_parameter).size() == 1;
-    m_words = isOne ? ChoiceWords(sweep, sweep.points.front(), {m_parameter}) +
+    m_words = isOne ? ChoiceWords(sweep, sweep.points.front(), m_parameter) +
                           (m_isRatio ? " / " : " − ") + m_words
                     : (m_isRatio ? "ratio to " : "difference from ") + m_words;
 }
