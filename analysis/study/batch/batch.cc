@@ -66,7 +66,7 @@ RunBatch(std::size_t count,
     {
         interruption.emplace();
     }
-    BatchProgress progress(options.title, 0, "runs", options.logsProgress);
+    BatchProgress progress(options.title, 0);
     RunInProcesses(
         count,
         options.jobs,

@@ -9,11 +9,10 @@
 namespace etcdlab::study
 {
 
-BatchProgress::BatchProgress(std::string title, std::uint64_t before, std::string things, bool logs)
+BatchProgress::BatchProgress(std::string title, std::uint64_t before, std::string things)
     : m_title(std::move(title)),
       m_things(std::move(things)),
       m_before(before),
-      m_logs(logs),
       m_line(m_title),
       m_start(Clock::now()),
       m_last(m_start)
@@ -24,9 +23,8 @@ void
 BatchProgress::Show(std::uint64_t ended, std::uint64_t known, std::uint64_t failed)
 {
     const auto now = Clock::now();
-    if ((!m_line.Wanted() && !m_logs) ||
-        now - m_last <
-            (m_line.Wanted() ? std::chrono::milliseconds(200) : std::chrono::milliseconds(5000)))
+    if (now - m_last <
+        (m_line.Wanted() ? std::chrono::milliseconds(200) : std::chrono::milliseconds(5000)))
     {
         return;
     }

@@ -17,11 +17,7 @@ class BatchProgress
   public:
     /// @param before how many runs ended in earlier sessions; they do not count for this one's rate
     /// @param things what is counted
-    /// @param logs whether to print lines where there is no terminal
-    BatchProgress(std::string title,
-                  std::uint64_t before,
-                  std::string things = "runs",
-                  bool logs = true);
+    BatchProgress(std::string title, std::uint64_t before, std::string things = "runs");
 
     void Show(std::uint64_t ended, std::uint64_t known, std::uint64_t failed);
 
@@ -31,7 +27,6 @@ class BatchProgress
     std::string m_title;
     std::string m_things;
     std::uint64_t m_before;
-    bool m_logs;
     ProgressLine m_line;
     Clock::time_point m_start;
     Clock::time_point m_last;

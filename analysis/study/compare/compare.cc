@@ -368,7 +368,7 @@ ComparedRuns::RunSeeds(const Simulator& simulator)
         m_inputs.size(); // tasks count the inputs of one seed, then those of the next
     RunBatch(
         count * seeds.size(),
-        {.jobs = m_options.jobs, .title = "compare", .logsProgress = true, .interruptible = true},
+        {.jobs = m_options.jobs, .title = "compare", .interruptible = true},
         [&](std::size_t task) {
             return RunReplication(m_inputs[task % count], finished + task / count, simulator);
         },

@@ -198,7 +198,6 @@ RunAgain(const Sweep& sweep,
 {
     auto batch = BatchOf(sweep.plan, options.jobs);
     batch.title = "repeating";
-    batch.logsProgress = true;
     RunBatch(
         runs.size(),
         batch,
