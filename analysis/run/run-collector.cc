@@ -389,6 +389,12 @@ CollectSoFar(World& world)
 {
     RunResult result;
     result.facts = CollectFacts(world.GetScenario(), world, Now());
+    std::size_t count = 0;
+    for (const auto& client : world.GetClients())
+    {
+        count += client->Records().size();
+    }
+    result.requests.reserve(count);
     for (const auto& client : world.GetClients())
     {
         const auto& records = client->Records();

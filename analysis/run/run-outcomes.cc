@@ -43,15 +43,24 @@ RunOutcomes::Finish(const std::vector<RequestRecord>& requests) const
 void
 NumberRequests(std::vector<RequestRecord>& requests)
 {
-    const auto earlier = [](const auto& a, const auto& b) { return a.start < b.start; };
-    if (!std::is_sorted(requests.begin(), requests.end(), earlier)) // sorting takes memory
+    // Records are expensive to move, so their places are sorted first.
+    std::vector<std::pair<Duration, std::size_t>> order;
+    order.reserve(requests.size());
+    for (const auto& record : requests)
     {
-        std::stable_sort(requests.begin(), requests.end(), earlier);
+        order.emplace_back(record.start, order.size());
     }
-    std::uint64_t number = 0;
-    for (auto& record : requests)
+    std::ranges::sort(order);
+    for (std::size_t place = 0; place < order.size(); ++place)
     {
-        record.number = ++number;
+        requests[order[place].second].number = place + 1;
+    }
+    for (std::size_t place = 0; place < requests.size(); ++place)
+    {
+        while (requests[place].number != place + 1)
+        {
+            std::swap(requests[place], requests[requests[place].number - 1]);
+        }
     }
 }
 

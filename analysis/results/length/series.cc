@@ -191,9 +191,8 @@ Series::HalfWidth(const std::vector<double>& weights) const
 }
 
 Bounds
-Series::QuantileBounds(double share) const
+Series::QuantileBounds(double share, const std::vector<double>& sorted) const
 {
-    const auto sorted = Sorted();
     const auto count = static_cast<double>(sorted.size());
     const double quantile = QuantileOfNumbers(sorted, share);
     auto exceeds = *this;

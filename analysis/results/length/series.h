@@ -33,7 +33,8 @@ struct Series
 
     /// The 95 % confidence interval of a quantile, from the batch means of how often it is exceeded
     /// (Woodruff, "Confidence intervals for medians and other position measures", 1952).
-    Bounds QuantileBounds(double share) const;
+    /// @param sorted the result of Sorted
+    Bounds QuantileBounds(double share, const std::vector<double>& sorted) const;
 
     /// How much the values rise from the first to the last; 0 if chance explains it.
     double Trend() const;

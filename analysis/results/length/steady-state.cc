@@ -320,16 +320,17 @@ class Analysis
         return m_random || m_state.turnoverFactor > 0 || !m_scenario.HasSteadyState();
     }
 
-    LatencyBounds BoundsOf(const Series& series, double ofMean) const
+    LatencyBounds BoundsOf(const Series& series,
+                           const std::vector<double>& sorted,
+                           double ofMean) const
     {
         const double mean = series.Mean();
-        const auto sorted = series.Sorted();
         const double p99 = QuantileOfNumbers(sorted, 0.99);
         LatencyBounds bounds{Around(mean, Widened("mean", Capped(ofMean), MEAN_WITHIN)),
                              Around(p99, Widened("p99", NARROWEST, P99_WITHIN))};
         if (p99 > 0 && TailVaries())
         {
-            const auto found = series.QuantileBounds(0.99);
+            const auto found = series.QuantileBounds(0.99, sorted);
             // Requests in flight are slow together. With k independent ones above it, the p99 of an
             // exponential tail is known to about its distance from the p90, divided by the root of k.
             const double inFlight = std::max(1.0, m_state.throughput * mean / 1000);
@@ -362,7 +363,8 @@ class Analysis
                 continue;
             }
             const auto boundsOf = [&](const Series& series) {
-                return BoundsOf(series, SpreadOfMean(series, isCut ? nullptr : &all));
+                return BoundsOf(
+                    series, series.Sorted(), SpreadOfMean(series, isCut ? nullptr : &all));
             };
             const auto ofAll = boundsOf(all);
             for (const auto& [kind, requests] : kinds)
@@ -381,15 +383,16 @@ class Analysis
         const auto series = Latencies([&](const auto* request) {
             return Succeeded(request) && request->operation == operation;
         });
-        const auto spreadOf = [&series](double share) {
-            const auto bounds = series.QuantileBounds(share);
-            const double quantile = QuantileOfNumbers(series.Sorted(), share);
+        const auto sorted = series.Sorted();
+        const auto spreadOf = [&](double share) {
+            const auto bounds = series.QuantileBounds(share, sorted);
+            const double quantile = QuantileOfNumbers(sorted, share);
             return quantile > 0 ? std::max(quantile - bounds.low, bounds.high - quantile) / quantile
                                 : 0;
         };
         const auto all = Latencies([](const auto*) { return true; });
         const double ofMean = SpreadOfMean(series, &all);
-        m_state.intervals.latency[operation] = BoundsOf(series, ofMean);
+        m_state.intervals.latency[operation] = BoundsOf(series, sorted, ofMean);
         Note(operation + " mean", ofMean, MEAN_WITHIN);
         if (TailVaries())
         {
