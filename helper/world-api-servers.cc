@@ -32,11 +32,12 @@ World::BuildKubernetes()
             m_heldOutside[node] = m_kubernetes->HoldProcesses(node);
         }
         m_kubernetes->Install(m_wan, node, joins ? EndpointsOfJoining(node) : EndpointsOf(node));
-        if (m_cpuWork.AreThere())
+        Observers<const CpuWork&> handlers;
+        for (const auto& observer : m_cpuObservers)
         {
-            m_kubernetes->ApiServers().back()->OnCpuWork(
-                [this, node](const CpuWork& work) { m_cpuWork(node, work); });
+            handlers.Add(observer(node));
         }
+        m_kubernetes->ApiServers().back()->OnCpuWork(handlers);
     }
     for (const auto& member : m_members)
     {

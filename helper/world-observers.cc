@@ -8,6 +8,17 @@
 namespace etcdlab
 {
 
+namespace
+{
+
+void
+ConnectCpuWork(ns3::ObjectBase& process, const ProcessCpu::Handler& handler)
+{
+    process.TraceConnectWithoutContext("CpuWork", ns3::Callback<void, const CpuWork&>(handler));
+}
+
+} // namespace
+
 void
 World::OnRequestBegun(BegunObservers::Observer observer)
 {
@@ -65,15 +76,13 @@ World::OnKubernetesWrite(WriteObservers::Observer observer)
 // Members are followed only if somebody wants to know: it costs time.
 
 void
-World::OnCpuWork(CpuObservers::Observer observer)
+World::OnCpuWork(CpuObserver observer)
 {
-    if (m_cpuWork.Add(std::move(observer)))
+    for (const auto& member : m_members)
     {
-        for (const auto& member : m_members)
-        {
-            FollowCpu(*member, member->GetName());
-        }
+        ConnectCpuWork(*member, observer(member->GetName()));
     }
+    m_cpuObservers.push_back(std::move(observer));
 }
 
 void
@@ -124,12 +133,9 @@ World::RecordWatches(KvClient& client, std::uint64_t number)
 void
 World::FollowCpu(ns3::ObjectBase& process, const std::string& node)
 {
-    if (m_cpuWork.AreThere())
+    for (const auto& observer : m_cpuObservers)
     {
-        process.TraceConnectWithoutContext(
-            "CpuWork", ns3::Callback<void, const CpuWork&>([this, node](const CpuWork& work) {
-                m_cpuWork(node, work);
-            }));
+        ConnectCpuWork(process, observer(node));
     }
 }
 

@@ -47,9 +47,10 @@ class World : public PlainWorld
     /// A client's watch has news. The first argument is the client's number, from 0.
     void OnWatch(WatchObservers::Observer observer);
 
-    using CpuObservers = Observers<const std::string&, const CpuWork&>;
-    /// A member, a proxy or an API server has work for a core. The first argument is its node.
-    void OnCpuWork(CpuObservers::Observer observer);
+    using CpuObserver = std::function<ProcessCpu::Handler(const std::string& node)>;
+    /// A member, a proxy or an API server is installed on a node. The handler that the observer returns
+    /// is called whenever that process has work for a core.
+    void OnCpuWork(CpuObserver observer);
 
     using SyncObservers = Observers<const std::string&, Duration, const std::vector<raft::Entry>&>;
     /// A member starts to sync its log. Arguments: the member, how long it takes, the entries.
@@ -188,7 +189,7 @@ class World : public PlainWorld
     BegunObservers m_requestBegun;
     RequestObservers m_requestEnded;
     WatchObservers m_watchNews;
-    CpuObservers m_cpuWork;
+    std::vector<CpuObserver> m_cpuObservers;
     SyncObservers m_synced;
     CommitObservers m_committed;
     TakenObservers m_taken;

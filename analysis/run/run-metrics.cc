@@ -22,8 +22,8 @@ RunMetrics::RunMetrics(World& world)
     world.OnSync([this](const auto& member, Duration takes, const auto&) {
         Tell(&Metric::OnSync, LoggedSync{member, Now(), Now() + takes});
     });
-    world.OnCpuWork([this](const auto& node, const CpuWork& work) {
-        Tell(&Metric::OnWork, LoggedWork{node, work});
+    world.OnCpuWork([this](const std::string& node) {
+        return [this, node](const CpuWork& work) { Tell(&Metric::OnWork, LoggedWork{node, work}); };
     });
 }
 

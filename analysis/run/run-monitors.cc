@@ -76,16 +76,16 @@ BypassedMembers(const RunResult& result)
 UtilizationMonitor::UtilizationMonitor(World& world)
     : m_world(world)
 {
-    world.OnCpuWork([this](const std::string& node, const CpuWork& work) {
-        auto& use = m_cpu[node];
-        use.all += m_world.GetBegin() ? work.end - work.begin - work.wakeup : Duration{0};
-        const std::string_view what = work.what;
-        auto& busiest = what == "connection" || what == "watch" ? use.connection : use.serial;
-        busiest = std::max(busiest, work.serial);
-        if (m_world.GetBegin() && what == "apply")
-        {
-            m_applyLoops[node].busy += work.end - work.asked;
-        }
+    world.OnCpuWork([this](const std::string& node) {
+        return [this, &use = m_cpu[node], &loop = m_applyLoops[node]](const CpuWork& work) {
+            const bool hasBegun = m_world.GetBegin().has_value();
+            const std::string_view what = work.what;
+            use.hasWorked = true;
+            use.all += hasBegun ? work.end - work.begin - work.wakeup : Duration{0};
+            auto& busiest = what == "connection" || what == "watch" ? use.connection : use.serial;
+            busiest = std::max(busiest, work.serial);
+            loop.busy += hasBegun && what == "apply" ? work.end - work.asked : Duration{0};
+        };
     });
     world.OnSync([this](const std::string& member, Duration takes, const auto&) {
         m_fsyncs[member] += m_world.GetBegin() ? takes : Duration{0};
@@ -155,6 +155,10 @@ UtilizationMonitor::Finish(RunResult& result) const
     auto& all = result.utilization;
     for (const auto& [node, use] : m_cpu)
     {
+        if (!use.hasWorked)
+        {
+            continue;
+        }
         const bool isMember = std::ranges::count(members, node) > 0;
         const auto cores = isMember ? scenario.Member(node).cpu.cores
                                     : scenario.proxy.value_or(ProxyConfig()).cores;

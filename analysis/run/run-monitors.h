@@ -25,6 +25,7 @@ class UtilizationMonitor
     /// Wake-ups do not count, because they shrink as the load grows.
     struct CpuUse
     {
+        bool hasWorked = false;
         Duration all{0};
         Duration serial{0};     //!< Of the busiest goroutine, which can use only one core.
         Duration connection{0}; //!< Likewise, of those that serve a client.

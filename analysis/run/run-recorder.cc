@@ -96,8 +96,8 @@ RunRecorder::FollowWork()
     m_world.OnCommit([this](const auto& member, Duration took) {
         m_log.syncs.push_back({member, Now() - took, Now(), {}, true});
     });
-    m_world.OnCpuWork([this](const auto& node, const CpuWork& work) {
-        m_log.work.push_back({node, work});
+    m_world.OnCpuWork([this](const std::string& node) {
+        return [this, node](const CpuWork& work) { m_log.work.push_back({node, work}); };
     });
 }
 

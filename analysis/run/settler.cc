@@ -28,7 +28,6 @@ constexpr std::uint64_t MOST_SETTLING_REQUESTS = 1'000'000;
 bool
 LosesPackets(const Scenario& scenario, const FaultLog& faults)
 {
-
     const auto changesLinks = [](const FaultRecord& fault) {
         return !fault.end && HasEffect(fault.type, {FaultEffect::CHANGES_LINKS});
     };

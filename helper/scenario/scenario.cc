@@ -59,8 +59,11 @@ Scenario::HasOwnNetwork() const
 bool
 Scenario::HasLossyLink() const
 {
-    return std::ranges::any_of(AllLinks(),
-                               [](const auto& link) { return link.second.loss.value > 0; });
+    const auto isLossy = [](const auto& link) { return link.second.loss.value > 0; };
+    // Runs ask this often, and building all links is slow.
+    const bool statesLoss =
+        (defaultLink && defaultLink->loss.value > 0) || std::ranges::any_of(links, isLossy);
+    return statesLoss && std::ranges::any_of(AllLinks(), isLossy);
 }
 
 bool

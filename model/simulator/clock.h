@@ -35,6 +35,14 @@ Now()
     return loop != nullptr ? loop->GetTime() : ToDuration(ns3::Simulator::Now());
 }
 
+/// The node whose event runs (ns3::Simulator::GetContext).
+inline std::uint32_t
+PresentNode()
+{
+    const auto* loop = EventLoop::Installed();
+    return loop != nullptr ? loop->GetContext() : ns3::Simulator::GetContext();
+}
+
 /// Run an event at a node after a delay, which is not negative (ns3::Simulator::ScheduleWithContext).
 /// The simulator takes over a reference to it.
 inline void

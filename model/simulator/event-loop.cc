@@ -182,16 +182,18 @@ EventLoop::Cancel(const ns3::EventId& id)
 bool
 EventLoop::IsExpired(const ns3::EventId& id) const
 {
-    if (id.PeekEventImpl() == nullptr || id.PeekEventImpl()->IsCancelled())
+    auto* event = id.PeekEventImpl();
+    if (event == nullptr || event->IsCancelled())
     {
         return true;
     }
-    if (id.GetUid() == DESTROY)
+    const auto number = id.GetUid();
+    if (number == DESTROY)
     {
         return std::find(m_atEnd.begin(), m_atEnd.end(), id) == m_atEnd.end();
     }
     const auto time = static_cast<std::int64_t>(id.GetTs());
-    return time < m_now || (time == m_now && id.GetUid() <= m_current);
+    return time < m_now || (time == m_now && number <= m_current);
 }
 
 void
@@ -205,8 +207,8 @@ EventLoop::Run()
         m_context = next.context;
         m_current = next.number;
         ++m_count;
-        const ns3::Ptr<ns3::EventImpl> event(next.event, false);
-        event->Invoke();
+        const ns3::Ptr<ns3::EventImpl> owner(next.event, false);
+        next.event->Invoke();
     }
 }
 
@@ -237,12 +239,6 @@ std::uint32_t
 EventLoop::GetSystemId() const
 {
     return 0; // one process simulates all
-}
-
-std::uint32_t
-EventLoop::GetContext() const
-{
-    return m_context;
 }
 
 std::uint64_t

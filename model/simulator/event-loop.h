@@ -65,7 +65,12 @@ class EventLoop final : public ns3::SimulatorImpl
     ns3::Time GetMaximumSimulationTime() const override;
     void SetScheduler(ns3::ObjectFactory scheduler) override;
     std::uint32_t GetSystemId() const override;
-    std::uint32_t GetContext() const override;
+
+    std::uint32_t GetContext() const override
+    {
+        return m_context;
+    }
+
     std::uint64_t GetEventCount() const override;
 
   protected:

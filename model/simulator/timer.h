@@ -34,14 +34,19 @@ class Timer
     void Set(Duration when)
     {
         Cancel();
-        m_event->waiting = true;
-        m_event->Ref(); // the simulator takes it over
-        ScheduleAt(ns3::Simulator::GetContext(), when - Now(), ns3::PeekPointer(m_event));
+        auto* event = ns3::GetPointer(m_event); // with a reference, which the simulator takes over
+        event->waiting = true;
+        ScheduleAt(PresentNode(), when - Now(), event);
+    }
+
+    bool IsSet() const
+    {
+        return ns3::PeekPointer(m_event)->waiting;
     }
 
     void Cancel()
     {
-        if (m_event->waiting)
+        if (IsSet())
         {
             m_event->Cancel();
             m_event = ns3::Create<Event>(m_event->expired);

@@ -64,8 +64,15 @@ LineMeter::Settle(Duration now)
     }
 }
 
-LineHistory::Counts&
+inline LineHistory::Counts&
 LineMeter::CountsAt(Duration time)
+{
+    const auto index = static_cast<std::size_t>((time - m_history.begin) / m_history.interval);
+    return index < m_history.counts.size() ? m_history.counts[index] : ExtendTo(time);
+}
+
+LineHistory::Counts&
+LineMeter::ExtendTo(Duration time)
 {
     auto& counts = m_history.counts;
     const auto index = [&] {

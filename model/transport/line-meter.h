@@ -77,6 +77,7 @@ class LineMeter
     /// Count what has been sent until now.
     void Settle(Duration now);
     LineHistory::Counts& CountsAt(Duration time);
+    LineHistory::Counts& ExtendTo(Duration time);
 
     std::deque<Transmission> m_unfinished;
     LineHistory m_history{.interval = SHORTEST_INTERVAL};

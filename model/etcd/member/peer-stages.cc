@@ -84,7 +84,10 @@ PeerStages::Send(std::vector<raft::Message>& messages)
         }
         else
         {
-            std::ranges::copy_if(messages, std::back_inserter(batch), isForPeer);
+            std::copy_if(std::move_iterator(messages.begin()),
+                         std::move_iterator(messages.end()),
+                         std::back_inserter(batch),
+                         isForPeer);
             std::erase_if(messages, isForPeer);
         }
         Duration work{0};

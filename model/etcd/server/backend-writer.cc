@@ -47,7 +47,7 @@ BackendWriter::Applied(std::uint64_t changes, std::uint64_t bytes)
     {
         Commit();
     }
-    else if (m_timer.IsExpired())
+    else if (!m_timer.IsSet())
     {
         AwaitCommit();
     }
@@ -61,7 +61,7 @@ BackendWriter::AwaitCommit()
     {
         m_due += ((now - m_due) / m_config.batchInterval + 1) * m_config.batchInterval;
     }
-    m_timer = ns3::Simulator::Schedule(ToTime(m_due - now), &BackendWriter::Commit, this);
+    m_timer.Set(m_due);
 }
 
 void
@@ -167,7 +167,7 @@ BackendWriter::Unlock()
     {
         m_unlocked(now - m_begin);
     }
-    if (m_backend.HasPending() && !m_locked && m_timer.IsExpired())
+    if (m_backend.HasPending() && !m_locked && !m_timer.IsSet())
     {
         AwaitCommit(); // what a defragmentation found
     }

@@ -2,6 +2,7 @@
 // When a member's backend commits, and what waits meanwhile (etcd 3.4.23 mvcc/backend/backend.go).
 #pragma once
 
+#include "model/simulator/timer.h"
 #include "model/storage/backend.h"
 #include "model/storage/disk.h"
 
@@ -102,7 +103,7 @@ class BackendWriter
     Duration m_begin{0};
     bool m_locked = false;
     std::optional<Duration> m_rewrite;         //!< a defragmentation that waits for a commit
-    ns3::EventId m_timer;                      //!< runs only while something is pending
+    Timer m_timer{[this] { Commit(); }};       //!< runs only while something is pending
     ns3::EventId m_writing;                    //!< the end of the present write
     void (BackendWriter::*m_next)() = nullptr; //!< what follows the present write
     std::optional<Duration> m_remaining;       //!< time left of the write, while the disk is stuck

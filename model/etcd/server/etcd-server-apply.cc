@@ -165,8 +165,8 @@ EtcdServer::ApplyEntry(const raft::Entry& entry)
         {
             m_backend.Applied(txn == nullptr ? 1 : txn->responses.size(), entry.bytes);
         }
-        if (m_config.Version().revokeCommits && !m_backend.IsLocked() &&
-            std::holds_alternative<LeaseRevokeRequest>(proposal.request))
+        if (std::holds_alternative<LeaseRevokeRequest>(proposal.request) &&
+            m_config.Version().revokeCommits && !m_backend.IsLocked())
         {
             m_backend.Commit();
         }

@@ -37,10 +37,9 @@ PendingRequests::Add(std::uint64_t id, Done done)
 {
     AddWithoutLimit(id, std::move(done));
     m_deadlines.push_back({Now() + m_config.RequestTimeout(), id});
-    if (m_timeout.IsExpired())
+    if (!m_timeout.IsSet())
     {
-        m_timeout = ns3::Simulator::Schedule(
-            ToTime(m_config.RequestTimeout()), &PendingRequests::CheckTimeouts, this);
+        m_timeout.Set(m_deadlines.back().when);
     }
 }
 
@@ -88,8 +87,7 @@ PendingRequests::CheckTimeouts()
     }
     if (!m_deadlines.empty())
     {
-        m_timeout = ns3::Simulator::Schedule(
-            ToTime(m_deadlines.front().when - now), &PendingRequests::CheckTimeouts, this);
+        m_timeout.Set(m_deadlines.front().when);
     }
 }
 

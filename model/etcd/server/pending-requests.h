@@ -4,8 +4,7 @@
 
 #include "model/etcd/member-config.h"
 #include "model/etcd/server-result.h"
-
-#include <ns3/event-id.h>
+#include "model/simulator/timer.h"
 
 #include <cstdint>
 #include <deque>
@@ -62,7 +61,7 @@ class PendingRequests
     TimedOut m_timedOut;
     std::unordered_map<std::uint64_t, Done> m_waiters; //!< looked up, never iterated
     std::deque<Deadline> m_deadlines;                  //!< ascending: all timeouts are equal
-    ns3::EventId m_timeout;
+    Timer m_timeout{[this] { CheckTimeouts(); }};
 };
 
 } // namespace etcdlab

@@ -36,6 +36,8 @@ Snapshots::Snapshots(const MemberConfig& config,
                      PeerHttpClient& posts,
                      FindNode findNode)
     : m_config(config),
+      m_version(config.Version()),
+      m_snapshotCount(config.SnapshotCount()),
       m_storage(storage),
       m_raft(raft),
       m_server(server),
@@ -60,8 +62,8 @@ Snapshots::Stop()
 void
 Snapshots::OnApplied(raft::Index index)
 {
-    const auto interval = m_config.Version().cutInterval;
-    const bool save = index > m_saved + m_config.SnapshotCount();
+    const auto interval = m_version.cutInterval;
+    const bool save = index > m_saved + m_snapshotCount;
     const bool cut = interval > 0 && index > (m_current ? m_current->index : 0) + interval;
     if (m_taking || (!save && !cut))
     {
@@ -99,7 +101,7 @@ Snapshots::Take()
     ++m_counters.taken;
     m_current = m_server.MakeSnapshot();
     m_saved = m_current->index;
-    if (m_config.Version().snapshotStopsApplies)
+    if (m_version.snapshotStopsApplies)
     {
         m_server.Hold(); // the disk does one sync after the other, so their order does not matter
     }
@@ -113,7 +115,7 @@ Snapshots::Taken(std::uint64_t written)
     m_taking = false;
     m_storage.log.Sync(written);
     CutLog();
-    if (m_config.Version().snapshotStopsApplies)
+    if (m_version.snapshotStopsApplies)
     {
         m_server.Resume();
     }
@@ -149,7 +151,7 @@ Snapshots::Send(raft::Message message)
         message.snapshot = m_current;
     }
     m_counters.sentBytes += message.snapshot->bytes;
-    const auto bytes = PostBytes(message, m_config.Version().raftCoding);
+    const auto bytes = PostBytes(message, m_version.raftCoding);
     m_posts.PostSnapshot(node,
                          bytes,
                          std::make_shared<SnapshotPost>(std::move(message)),

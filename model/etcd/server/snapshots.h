@@ -98,6 +98,8 @@ class Snapshots
     void Sent(raft::NodeId to, bool ok);
 
     const MemberConfig& m_config;
+    const EtcdVersion& m_version;
+    std::uint64_t m_snapshotCount;
     MemberStorage& m_storage;
     RaftNode& m_raft;
     EtcdServer& m_server;

@@ -124,7 +124,7 @@ MessageLink::Rate(std::size_t direction) const
     return m_directions[direction].rate;
 }
 
-Duration
+inline Duration
 MessageLink::Transmission(const Direction& direction, std::uint64_t bytes) const
 {
     return Duration(direction.rate == 0
@@ -132,7 +132,7 @@ MessageLink::Transmission(const Direction& direction, std::uint64_t bytes) const
                         : static_cast<std::int64_t>(bytes * 8'000'000'000 / direction.rate));
 }
 
-Duration
+inline Duration
 MessageLink::Jitter(const Direction& direction, std::uint32_t packets) const
 {
     if (direction.jitter == Duration(0))
@@ -145,7 +145,7 @@ MessageLink::Jitter(const Direction& direction, std::uint32_t packets) const
         static_cast<std::int64_t>(longest * static_cast<double>(direction.jitter.count())));
 }
 
-std::uint32_t
+inline std::uint32_t
 MessageLink::Room(const Direction& direction, const Packets& packets, Duration now) const
 {
     if (direction.free <= now)
@@ -159,7 +159,7 @@ MessageLink::Room(const Direction& direction, const Packets& packets, Duration n
         std::min<std::uint64_t>(packets.count, m_queueLength - std::min(queued, m_queueLength)));
 }
 
-void
+inline void
 MessageLink::DrawLost(Direction& direction, std::uint32_t packets, Passage& passage)
 {
     for (std::uint32_t place = 0; direction.loss > 0 && place < packets; ++place)
@@ -174,7 +174,7 @@ MessageLink::DrawLost(Direction& direction, std::uint32_t packets, Passage& pass
 
 /// The link that follows sends an outgoing run at the same time. An incoming run is here with its last
 /// packet, so the interface has been receiving it already: only a backlog beyond one run delays it.
-Duration
+inline Duration
 MessageLink::HandOn(std::size_t index, Duration start, Duration now)
 {
     Direction& direction = m_directions[index];
