@@ -205,8 +205,8 @@ ClientState::Update(bool allChanged)
         else if (const auto& server = *kubernetes->ApiServers()[i]; !server.IsRunning())
         {
             m_writesAtStart.erase(ns3::PeekPointer(server.Setup().node)); // Its channels are gone.
-            if (kubernetes->WaitsForEtcd(
-                    m_names[i])) // Whether it is between two attempts makes no difference.
+            // Whether it is between two attempts makes no difference.
+            if (kubernetes->WaitsForEtcd(m_names[i]))
             {
                 reach = AfterCluster({0, OutageReason::DEAD_ENDPOINT});
             }

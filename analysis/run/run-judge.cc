@@ -218,7 +218,6 @@ RunJudge::Complete(Outcomes& outcomes, const check::Judgement& judgement) const
 void
 RunJudge::AddStores(std::vector<check::ClusterLog>& clusters) const
 {
-
     for (const auto& member : m_world.GetMembers())
     {
         if (!member->HasStarted())

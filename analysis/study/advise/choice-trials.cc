@@ -8,6 +8,7 @@
 #include "model/base/json-text.h"
 
 #include <algorithm>
+#include <fmt/core.h>
 
 namespace etcdlab::study
 {

@@ -9,6 +9,7 @@
 #include "model/etcd/wire/replay-log.h"
 
 #include <algorithm>
+#include <fmt/core.h>
 
 namespace etcdlab::study
 {
