@@ -38,8 +38,8 @@ LinuxCubic::GetTypeId()
 
 void
 LinuxCubic::Sent(std::uint32_t flight,
-                 SequenceNumber32 acked,
-                 SequenceNumber32 next,
+                 const SequenceNumber32& acked,
+                 const SequenceNumber32& next,
                  const TcpSocketState& state)
 {
     if (acked >= m_roundEnd || flight > m_maxFlight)

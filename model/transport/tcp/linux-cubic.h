@@ -23,8 +23,8 @@ class LinuxCubic : public ns3::TcpCubic
     /// Data were sent (Linux net/ipv4/tcp_output.c: tcp_cwnd_validate). `flight` bytes are now
     /// unacknowledged: those from `acked` to `next`.
     void Sent(std::uint32_t flight,
-              ns3::SequenceNumber32 acked,
-              ns3::SequenceNumber32 next,
+              const ns3::SequenceNumber32& acked,
+              const ns3::SequenceNumber32& next,
               const ns3::TcpSocketState& state);
 
     /// The next call of IncreaseWindow is for so many more segments than ns-3 counts.

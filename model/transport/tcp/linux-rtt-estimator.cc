@@ -21,7 +21,7 @@ LinuxRttEstimator::GetTypeId()
 }
 
 void
-LinuxRttEstimator::SetMinRto(Time minRto)
+LinuxRttEstimator::SetMinRto(const Time& minRto)
 {
     m_minRto = minRto;
 }

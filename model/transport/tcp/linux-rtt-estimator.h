@@ -17,7 +17,7 @@ class LinuxRttEstimator : public ns3::RttMeanDeviation
   public:
     static ns3::TypeId GetTypeId();
 
-    void SetMinRto(ns3::Time minRto);
+    void SetMinRto(const ns3::Time& minRto);
 
     void Measurement(ns3::Time measure) override;
     ns3::Ptr<ns3::RttEstimator> Copy() const override;
