@@ -21,7 +21,7 @@ for transport in tcp message; do
     run idle-cluster --set kubernetes.settle=5s --set kubernetes.duration=10s
 done
 # What a new version of etcdlab changes in any case.
-rm ./*/*/scenario.json
+rm ./*/*/scenario.json*
 sed -i '/^  "version"/d; /^  "commit"/d' ./*/*/summary.json
 
 if [[ ${2:-} == --renew ]]; then
