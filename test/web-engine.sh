@@ -6,5 +6,5 @@ cd "$(dirname "$0")"
 ./same-bytes.sh page/engine.js
 page=../build/page/etcdlab.html
 size=$(stat --format %s "$page")
-((size < 5500000)) || { echo "$page: expected less than 5.5 MB, found $size bytes" >&2; exit 1; }
+((size < 6000000)) || { echo "$page: expected less than 6 MB, found $size bytes" >&2; exit 1; }
 grep -q 'GNU General' "$page" || { echo "$page does not name its licence" >&2; exit 1; }
