@@ -99,7 +99,8 @@ endforeach()
 # The program finds its files beside itself (helper/scenario/shipped.h).
 file(GLOB_RECURSE shipped CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/scenarios scenarios/*.json scenarios/*.csv)
 list(FILTER shipped EXCLUDE REGEX "schema|grafana/")
-list(FILTER shipped EXCLUDE REGEX "^labs/[0-9]+\\.") # only lab-directories reads the editions of older releases
+# Only lab-directories reads the editions of older releases. Labs may extend the scenarios beside them.
+list(FILTER shipped EXCLUDE REGEX "^labs/[0-9.]+/[^/]+/")
 foreach(file ${shipped})
     target_link_options(engine PRIVATE "--embed-file=${PROJECT_SOURCE_DIR}/scenarios/${file}@/share/etcdlab/${file}")
     set_property(TARGET engine APPEND PROPERTY LINK_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/${file})
