@@ -57,7 +57,8 @@ class AnswersOnFile(OnFile, Page):
                 # The web app keeps the lengths as they are written.
                 command = [PROGRAM, "run", "scenario.json", "--set", "automatic=null", "--out", "out"]
                 subprocess.run(command, cwd=path, check=True, capture_output=True)
-                expected = {file.name: file.read_bytes().decode() for file in (path / "out").iterdir()}
+                expected = {file.name: file.read_bytes().decode() for file in (path / "out").iterdir()
+                            if file.suffix != ".crc32"}  # The web app replaces no files.
                 files = self.ask("results", scenario=scenario)["files"]
                 self.assertEqual(sorted(files), sorted(expected))
                 for file, content in expected.items():

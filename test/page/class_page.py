@@ -47,7 +47,7 @@ class ClassPageOnFile(OnFile, Comparing, Student):
         for path, file in zip(paths, files):
             (download / path).parent.mkdir(exist_ok=True)
             (download / path).write_bytes(file)
-        self.lab(roster, "check", "1", "--all", download, "--csv", "grades.csv")
+        self.lab(roster, "check", "1", "--all", download, "--csv", "grades.csv", "--force")
         with open(self.room / "grades.csv", encoding="utf-8-sig", newline="") as file:
             return list(csv.DictReader(file))
 
