@@ -17,6 +17,13 @@ from selenium.webdriver.common.keys import Keys
 ALPS = ";Zürich;Genève;<b>Wien;Milano\r\nZürich;;4,5;12;5,5\r\nGenève;;;16;6\r\n<b>Wien;;;;14\r\nMilano;;;;\r\n"
 
 
+def without_kubernetes(choices):
+    """The web app simulates Kubernetes only for a choice that is selected."""
+    def strip(part):
+        return {key: value for key, value in part.items() if not key.startswith("kubernetes")}
+    return json.loads(json.dumps(choices), object_hook=strip)
+
+
 class Sites(Page):
     def setUp(self):
         self.directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -42,13 +49,14 @@ class SitesOnFile(OnFile, Sites):
         expected = json.loads(self.program("advise", "table.csv", "--json"))
         self.wait(lambda: "Confirmed" in self.text("#remarks"))
         shown = json.loads(self.browser.execute_script("return JSON.stringify(etcdlab.state.advice)"))
-        self.assertEqual((shown["answer"], shown["choices"][:3]), (expected["answer"], expected["choices"][:3]))
+        self.assertEqual((shown["answer"], shown["choices"][0]), (expected["answer"], expected["choices"][0]))
         self.assertFalse(shown["choices"][3]["simulated"])
         self.change(self.find(".choice").send_keys, Keys.UP)  # to the last, which is simulated now
         self.assertEqual(self.texts(".site strong"), [site["name"] for site in expected["choices"][3]["sites"]])
         self.wait(lambda: "Confirmed by simulation." in self.text("#remarks"))
         shown = json.loads(self.browser.execute_script("return JSON.stringify(etcdlab.state.advice)"))
-        self.assertEqual(shown["choices"], expected["choices"])
+        self.assertEqual(shown["choices"][3], expected["choices"][3])
+        self.assertEqual(without_kubernetes(shown["choices"]), without_kubernetes(expected["choices"]))
 
     def test_what_is_no_table_is_told(self):
         self.open()
@@ -63,8 +71,9 @@ class SitesOnFile(OnFile, Sites):
         summary = json.loads((self.directory / "out/summary.json").read_text(encoding="utf-8"))
         self.assertEqual(self.state("run.summary.outcomes"), summary["outcomes"])
         # One round trip of 42 ms for a majority, and another if the write has to go to the witness first.
-        says = {"e2": r"leader is in dc2. Write latency is 42 ms.* in witness, it would be 84 ms",
-                "e3": r"leader is in witness. Write latency is 84 ms.* in dc2, it would be 42 ms"}
+        # The default disk and CPU add 2 to 3 ms.
+        says = {"e2": r"leader is in dc2. Write latency is 44\S* ms.* in witness, it would be 86\S* ms",
+                "e3": r"leader is in witness. Write latency is 86\S* ms.* in dc2, it would be 44\S* ms"}
         self.assertRegex(self.text("#says"), says[summary["outcomes"]["elections"][-1]["leader"]])
         seen = self.text("#headline, #says, .cost")
         self.open(self.browser.execute_async_script("etcdlab.session.link().then(arguments[0])").split("#")[1])

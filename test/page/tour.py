@@ -107,16 +107,23 @@ class TourOnFile(OnFile, Student):
         self.fill(**json.loads(answers))
         self.assert_all_points()
 
+    def assert_costs(self, round_trips_ms):
+        """The default disk and CPU add an fsync of about 1 ms, and 1 to 2 ms of work."""
+        costs = sorted((float(text[:-3]) for text in self.texts(".cost b") if text.endswith(" ms")), reverse=True)
+        for cost, round_trips in zip(costs, round_trips_ms, strict=True):
+            self.assertAlmostEqual(cost - round_trips, 2.5, delta=0.5)
+
     def sites(self):
         self.change(self.press, "#tabs [data-key=sites]")
         self.assertEqual(self.text("#headline"), "Place the members in frankfurt, amsterdam and london.")
         self.assert_it_fits(*self.browser.execute_script("return [innerWidth, innerHeight]"))
         self.choose("london", "Make leader")
         # 6.3 ms for a majority with amsterdam, after 12.4 and 6.3 ms to london and back.
-        self.assertEqual(self.texts(".cost b"), ["18.7 ms", "12.6 ms", "6.31 ms"])
+        self.assert_costs([18.7, 12.6, 6.3])
         self.change(self.press, ".cut[data-key=london]")
         self.assertRegex(self.text("#headline"), r"Writes resume after [12]\.\d s")
-        self.assertEqual(sorted(self.texts(".cost b")), ["14.2 ms", "7.11 ms", "no power"])
+        self.assertIn("no power", self.texts(".cost b"))
+        self.assert_costs([14.2, 7.1])
         self.assert_it_is_accessible()
         self.press(".cut[data-key=london]")
         self.wait(lambda: "etcd does not move it back" in self.text("#says"))
