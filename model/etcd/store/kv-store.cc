@@ -15,9 +15,38 @@ constexpr std::uint64_t VERSION_OVERHEAD = 48;
 
 } // namespace
 
+std::span<const KvStore::Version>
+KvStore::History::Versions() const
+{
+    return {m_shared->data(), m_size};
+}
+
+void
+KvStore::History::Append(const Version& version)
+{
+    if (m_size < m_shared->size())
+    {
+        m_shared = std::make_shared<std::vector<Version>>(Versions().begin(), Versions().end());
+    }
+    m_shared->push_back(version);
+    ++m_size;
+}
+
+void
+KvStore::History::Forget(std::size_t oldest)
+{
+    if (oldest > 0)
+    {
+        const auto kept = Versions().subspan(oldest);
+        m_shared = std::make_shared<std::vector<Version>>(kept.begin(), kept.end());
+        m_size = m_shared->size();
+    }
+}
+
 const KvStore::Version*
 KvStore::History::At(Revision revision) const
 {
+    const auto versions = Versions();
     const auto after = std::upper_bound(
         versions.begin(), versions.end(), revision, [](Revision wanted, const Version& version) {
             return wanted < version.modRevision;
@@ -68,7 +97,7 @@ void
 KvStore::PutAt(const PutRequest& request, Revision revision, std::vector<KeyValue>* changes)
 {
     auto& history = m_keys[request.key];
-    const auto& versions = history.versions;
+    const auto versions = history.Versions();
     const bool exists = !versions.empty() && versions.back().version > 0;
     Add(request.key,
         history,
@@ -88,7 +117,7 @@ KvStore::Add(const std::string& key,
 {
     m_bytesInUse += Bytes(key, version);
     m_fileBytes = std::max(m_fileBytes, m_bytesInUse);
-    history.versions.push_back(version);
+    history.Append(version);
     if (changes != nullptr)
     {
         changes->push_back(WithKey(key, version));
@@ -101,7 +130,7 @@ KvStore::LiveKeys() const
     std::uint64_t count = 0;
     for (const auto& [key, history] : m_keys)
     {
-        count += history.versions.back().version > 0 ? 1 : 0;
+        count += history.Versions().back().version > 0 ? 1 : 0;
     }
     return count;
 }
@@ -116,7 +145,7 @@ KvStore::DeleteAt(const DeleteRangeRequest& request,
     for (auto it = first; it != last; ++it)
     {
         auto& history = m_keys.find(it->first)->second;
-        if (history.versions.back().version > 0)
+        if (history.Versions().back().version > 0)
         {
             Version tombstone;
             tombstone.modRevision = revision;
@@ -132,7 +161,7 @@ KvStore::VisitVersions(const std::function<void(const KeyValue&)>& visit) const
 {
     for (const auto& [key, history] : m_keys)
     {
-        for (const auto& version : history.versions)
+        for (const auto& version : history.Versions())
         {
             visit(WithKey(key, version));
         }
@@ -146,7 +175,7 @@ KvStore::Changes(const std::string& key, const std::string& rangeEnd, Revision f
     const auto [first, last] = Find(key, rangeEnd);
     for (auto it = first; it != last; ++it)
     {
-        const auto& versions = it->second.versions;
+        const auto versions = it->second.Versions();
         auto version = std::lower_bound(
             versions.begin(), versions.end(), from, [](const Version& v, Revision wanted) {
                 return v.modRevision < wanted;
@@ -318,7 +347,7 @@ KvStore::Compact(Revision revision)
     m_revision = std::max(m_revision, revision);
     for (auto it = m_keys.begin(); it != m_keys.end();)
     {
-        auto& versions = it->second.versions;
+        const auto versions = it->second.Versions();
         const auto later = std::find_if(versions.begin(), versions.end(), [&](const Version& v) {
             return v.modRevision > revision;
         });
@@ -329,8 +358,8 @@ KvStore::Compact(Revision revision)
         std::for_each(versions.begin(), keep, [&](const Version& version) {
             m_bytesInUse -= Bytes(it->first, version);
         });
-        versions.erase(versions.begin(), keep);
-        it = versions.empty() ? m_keys.erase(it) : std::next(it);
+        it->second.Forget(static_cast<std::size_t>(keep - versions.begin()));
+        it = it->second.Versions().empty() ? m_keys.erase(it) : std::next(it);
     }
     return seen;
 }

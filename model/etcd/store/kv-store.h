@@ -7,8 +7,10 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -128,11 +130,20 @@ class KvStore
         std::int64_t lease = 0;
     };
 
-    /// One key's life: its versions by ascending modification revision.
-    struct History
+    /// One key's life: its versions by ascending modification revision. Copies share their versions,
+    /// so that a snapshot takes no time and memory for each of them.
+    class History
     {
-        std::vector<Version> versions;
+      public:
+        std::span<const Version> Versions() const;
         const Version* At(Revision revision) const; //!< nullptr if it did not exist then
+        void Append(const Version& version);
+        void Forget(std::size_t oldest);
+
+      private:
+        /// A copy may have appended further ones.
+        std::shared_ptr<std::vector<Version>> m_shared = std::make_shared<std::vector<Version>>();
+        std::size_t m_size = 0;
     };
 
     static KeyValue WithKey(const std::string& key, const Version& version);
