@@ -63,7 +63,7 @@ TrendOfQueue(Thirds& latenciesMs, Window stretch, Duration shortest, const Scena
         {
             return Trend::STEADY;
         }
-        std::ranges::sort(third);
+        SortSamples(third);
     }
     const auto& [first, middle, last] = latenciesMs;
     const auto median = [](const auto& sorted) { return QuantileOfNumbers(sorted, 0.5); };

@@ -108,7 +108,7 @@ ClusterState::CanCommit(const EtcdMember& leader)
         {
             const bool works =
                 FlowBetween(leader, *member) == Flow::WORKS && !IsCatchingUp(*member, leader);
-            m_waitsForPeers = m_waitsForPeers || !works;
+            m_awaited.insert(m_awaited.end(), works ? 0 : 1, {&leader, member});
             following.insert(following.end(), works ? 1 : 0, member);
         }
     }
@@ -159,7 +159,7 @@ ClusterState::LookAt(const EtcdMember& member)
     }
     if (FlowBetween(leader, member) != Flow::WORKS)
     {
-        m_waitsForPeers = true;
+        m_awaited.emplace_back(&leader, &member);
         return {.share = 0, .reason = CUT_OFF, .mayRecover = true};
     }
     if (!Follows(member, leader))
@@ -168,7 +168,7 @@ ClusterState::LookAt(const EtcdMember& member)
     }
     if (IsCatchingUp(member, leader))
     {
-        m_waitsForPeers = true;
+        m_awaited.emplace_back(&leader, &member);
         return {.share = 0, .reason = DEAD_ENDPOINT, .mayRecover = true};
     }
     return member.IsOutOfSpace() ? Reach{0, NO_SPACE} : Reach();
@@ -180,7 +180,7 @@ ClusterState::Update(bool pathsChanged)
     m_capable.clear();
     m_leaders.clear();
     const auto before = std::exchange(m_through, {});
-    m_waitsForPeers = false;
+    m_awaited.clear();
     for (const auto& member : m_world.GetMembers())
     {
         if (IsCapable(*member))
@@ -214,6 +214,14 @@ ClusterState::Update(bool pathsChanged)
         m_through[member->GetName()] = LookAt(*member);
     }
     return m_through != before;
+}
+
+bool
+ClusterState::HasAwaitedPeer()
+{
+    return std::ranges::any_of(m_awaited, [this](const auto& pair) {
+        return FlowBetween(*pair.first, *pair.second) == Flow::WORKS;
+    });
 }
 
 Reach

@@ -7,6 +7,7 @@
 
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace etcdlab
@@ -39,12 +40,9 @@ class ClusterState
         return m_leaders.size() > 1;
     }
 
-    /// Whether a leader and a member have a path, but their connections do not work yet, or the member
-    /// is catching up.
-    bool WaitsForPeers() const
-    {
-        return m_waitsForPeers;
-    }
+    /// Whether the connections work now between a leader and a member that had a path at the last
+    /// update, but whose connections did not work yet, or which was catching up.
+    bool HasAwaitedPeer();
 
     /// How many further members may fail, if the best connected ones fail first. Unset unless exactly
     /// one leader can commit.
@@ -73,7 +71,7 @@ class ClusterState
     /// index of that moment, which its log must reach.
     std::map<std::string, std::optional<raft::Index>> m_behind;
     bool m_hasQuorum = false;
-    bool m_waitsForPeers = false;
+    std::vector<std::pair<const EtcdMember*, const EtcdMember*>> m_awaited; //!< Leader and member.
 };
 
 } // namespace etcdlab

@@ -4,7 +4,10 @@
 #include "analysis/check/history.h"
 #include "model/etcd/kv-messages.h"
 
+#include <boost/sort/pdqsort/pdqsort.hpp>
+
 #include <algorithm>
+#include <utility>
 #include <variant>
 
 namespace etcdlab
@@ -50,17 +53,22 @@ NumberRequests(std::vector<RequestRecord>& requests)
     {
         order.emplace_back(record.start, order.size());
     }
-    std::ranges::sort(order);
-    for (std::size_t place = 0; place < order.size(); ++place)
+    boost::sort::pdqsort(order.begin(), order.end());
+    for (std::size_t first = 0; first < order.size(); ++first)
     {
-        requests[order[place].second].number = place + 1;
-    }
-    for (std::size_t place = 0; place < requests.size(); ++place)
-    {
-        while (requests[place].number != place + 1)
+        if (order[first].second != first) // A cycle of the permutation moves each record once.
         {
-            std::swap(requests[place], requests[requests[place].number - 1]);
+            auto displaced = std::move(requests[first]);
+            auto place = first;
+            while (order[place].second != first)
+            {
+                requests[place] = std::move(requests[order[place].second]);
+                place = std::exchange(order[place].second, place);
+            }
+            requests[place] = std::move(displaced);
+            order[place].second = place;
         }
+        requests[first].number = first + 1;
     }
 }
 

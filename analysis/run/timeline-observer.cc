@@ -178,7 +178,7 @@ TimelineObserver::Follow(const ns3::Ptr<EtcdMember>& member)
             {
                 return;
             }
-            if (const auto now = FingerprintOf(*self); now != *last || m_cluster.WaitsForPeers())
+            if (const auto now = FingerprintOf(*self); now != *last || m_cluster.HasAwaitedPeer())
             {
                 *last = now;
                 LookSoon();

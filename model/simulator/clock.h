@@ -5,6 +5,7 @@
 #include "model/base/units.h"
 #include "model/simulator/event-loop.h"
 
+#include <ns3/event-impl.h>
 #include <ns3/nstime.h>
 #include <ns3/simulator.h>
 
@@ -53,6 +54,29 @@ ScheduleAt(std::uint32_t node, Duration delay, ns3::EventImpl* event)
                     : ns3::Simulator::ScheduleWithContext(node, ToTime(delay), event);
 }
 
+/// Run a function in an event of its own, after a delay that is not negative. Unlike
+/// ns3::Simulator::Schedule, it makes no EventId and no copy of the function.
+template <class Function>
+void
+RunAfter(Duration delay, Function function)
+{
+    struct FunctionEvent final : ns3::EventImpl
+    {
+        explicit FunctionEvent(Function&& given)
+            : function(std::move(given))
+        {
+        }
+
+        void Notify() override
+        {
+            function();
+        }
+
+        Function function;
+    };
+    ScheduleAt(PresentNode(), delay, new FunctionEvent(std::move(function)));
+}
+
 /// Run a function at a simulated time. If that is now, it runs at once, without an event: so an
 /// ideal disk or processor does not change the order of anything.
 template <class Function>
@@ -65,7 +89,7 @@ RunAt(Duration when, Function&& function)
         function();
         return;
     }
-    ns3::Simulator::Schedule(ToTime(when - now), std::forward<Function>(function));
+    RunAfter(when - now, std::forward<Function>(function));
 }
 
 } // namespace etcdlab

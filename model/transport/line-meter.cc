@@ -10,6 +10,11 @@ namespace etcdlab
 void
 LineMeter::Send(const Transmission& transmission, Duration now)
 {
+    if (m_unfinished.size() == 1 && CountIfOver(m_unfinished.front(), now)) // as on an idle line
+    {
+        m_unfinished.front() = transmission;
+        return;
+    }
     Settle(now);
     m_unfinished.push_back(transmission);
 }
@@ -40,6 +45,20 @@ LineMeter::HistoryUntil(Duration now) const
     return std::move(meter.m_history);
 }
 
+/// @return false if a part of it lies in the future, or in the next interval
+inline bool
+LineMeter::CountIfOver(const Transmission& sent, Duration now)
+{
+    if (sent.start >= now || sent.end > std::min(now, EndOfIntervalAt(sent.start)))
+    {
+        return false;
+    }
+    const double waited = Milliseconds(sent.waited) * sent.packets;
+    CountsAt(sent.start)[static_cast<std::size_t>(sent.traffic)].Add(
+        {sent.end - sent.start, sent.bytes, sent.packets, 0, waited, sent.waited});
+    return true;
+}
+
 void
 LineMeter::Settle(Duration now)
 {
@@ -47,21 +66,24 @@ LineMeter::Settle(Duration now)
     {
         auto& next = m_unfinished.front();
         auto& count = CountsAt(next.start)[static_cast<std::size_t>(next.traffic)];
-        const auto left = m_history.interval - (next.start - m_history.begin) % m_history.interval;
-        const auto until = std::min({next.end, now, next.start + left});
-        const auto busy = until - next.start;
-        if (until == next.end)
+        if (CountIfOver(next, now))
         {
-            const double waited = Milliseconds(next.waited) * next.packets;
-            count.Add({busy, next.bytes, next.packets, 0, waited, next.waited});
             m_unfinished.pop_front();
             continue;
         }
+        const auto until = std::min(now, EndOfIntervalAt(next.start));
+        const auto busy = until - next.start;
         const double bytes = next.bytes * ToSeconds(busy) / ToSeconds(next.end - next.start);
         count.Add({busy, bytes});
         next.bytes -= bytes;
         next.start = until;
     }
+}
+
+inline Duration
+LineMeter::EndOfIntervalAt(Duration time) const
+{
+    return time + m_history.interval - (time - m_history.begin) % m_history.interval;
 }
 
 inline LineHistory::Counts&

@@ -76,6 +76,8 @@ class LineMeter
 
     /// Count what has been sent until now.
     void Settle(Duration now);
+    bool CountIfOver(const Transmission& sent, Duration now);
+    Duration EndOfIntervalAt(Duration time) const;
     LineHistory::Counts& CountsAt(Duration time);
     LineHistory::Counts& ExtendTo(Duration time);
 

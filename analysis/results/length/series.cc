@@ -66,7 +66,7 @@ double
 QuantileOfSpan(std::span<const double> values, double share)
 {
     std::vector<double> sorted(values.begin(), values.end());
-    std::ranges::sort(sorted);
+    SortSamples(sorted);
     return QuantileOfNumbers(sorted, share);
 }
 
@@ -149,7 +149,7 @@ Series::Sorted() const
     {
         all.insert(all.end(), values.begin(), values.end());
     }
-    std::ranges::sort(all);
+    SortSamples(all);
     return all;
 }
 

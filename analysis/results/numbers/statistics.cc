@@ -3,6 +3,8 @@
 
 #include "model/base/from-chars.h"
 
+#include <boost/sort/pdqsort/pdqsort.hpp>
+
 #include <algorithm>
 #include <cmath>
 #include <numeric>
@@ -10,6 +12,18 @@
 
 namespace etcdlab
 {
+
+void
+SortSamples(std::vector<Duration>& samples)
+{
+    boost::sort::pdqsort_branchless(samples.begin(), samples.end());
+}
+
+void
+SortSamples(std::vector<double>& samples)
+{
+    boost::sort::pdqsort_branchless(samples.begin(), samples.end());
+}
 
 LatencyStatistics
 MakeStatistics(std::vector<Duration> samples, const std::vector<std::string>& quantiles)
@@ -23,7 +37,7 @@ MakeStatisticsWithFailures(std::vector<Duration> samples,
                            std::uint64_t failed,
                            const std::vector<std::string>& quantiles)
 {
-    std::ranges::sort(samples);
+    SortSamples(samples);
     const auto ok = static_cast<double>(samples.size());
     const auto quantile = [&](double share) {
         const double rank = share * (ok + static_cast<double>(failed) - 1);

@@ -190,7 +190,7 @@ EtcdMember::OnMembersChanged(const raft::ConfChange* change)
     }
     if (members.IsRemoved(m_id))
     {
-        ns3::Simulator::Schedule(ToTime(REMOVED_STOP_DELAY), m_life.Guard([this] { OnGone(); }));
+        RunAfter(REMOVED_STOP_DELAY, m_life.Guard([this] { OnGone(); }));
     }
 }
 

@@ -53,7 +53,8 @@ PeerStages::Receive(const raft::Message& message)
     {
         return false;
     }
-    reader.Add(m_wakeup, WorkOf(message), [this, message] { StepAfter(Now(), message); });
+    // A plain capture would be const, so that each move of the function would copy the entries.
+    reader.Add(m_wakeup, WorkOf(message), [this, copy = message] { StepAfter(Now(), copy); });
     return true;
 }
 
@@ -66,7 +67,7 @@ PeerStages::StepAfter(Duration read, const raft::Message& message)
         m_handlers.step(message); // spares a copy
         return;
     }
-    RunAt(start, m_life.Guard([this, message] { m_handlers.step(message); }));
+    RunAt(start, m_life.Guard([this, copy = message] { m_handlers.step(copy); }));
 }
 
 void

@@ -271,7 +271,7 @@ PeerStreams::Redial(Connection& connection, PeerStreamType type)
 {
     connection.ReaderOf(type).stream = nullptr;
     connection.Deactivate();
-    ns3::Simulator::Schedule(ToTime(REDIAL_INTERVAL), m_life.Guard([this, &connection, type] {
+    RunAfter(REDIAL_INTERVAL, m_life.Guard([this, &connection, type] {
         if (!connection.removed)
         {
             Dial(connection, type);

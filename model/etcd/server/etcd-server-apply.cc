@@ -50,7 +50,7 @@ EtcdServer::ApplyNext()
         m_applying = true;
         if (m_nextApply > now)
         {
-            ns3::Simulator::Schedule(ToTime(m_nextApply - now), m_life.Guard([this] {
+            RunAfter(m_nextApply - now, m_life.Guard([this] {
                 m_applying = false;
                 ApplyNext();
             }));

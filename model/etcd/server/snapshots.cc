@@ -165,7 +165,7 @@ Snapshots::Sent(raft::NodeId to, bool ok)
     {
         ++m_counters.sent;
         ++m_counters.sentTo[to];
-        ns3::Simulator::Schedule(ToTime(RELEASE_DELAY), m_life.Guard([this] { --m_inFlight; }));
+        RunAfter(RELEASE_DELAY, m_life.Guard([this] { --m_inFlight; }));
     }
     else
     {

@@ -220,10 +220,9 @@ void
 LeaseService::RenewLater(LeaseId lease, Duration deadline, Duration delay, RenewDone done)
 {
     const auto wait = std::min(delay, deadline - Now());
-    ns3::Simulator::Schedule(
-        ToTime(wait), m_life.Guard([this, lease, deadline, done = std::move(done)]() mutable {
-            Renew(lease, deadline, std::move(done));
-        }));
+    RunAfter(wait, m_life.Guard([this, lease, deadline, done = std::move(done)]() mutable {
+        Renew(lease, deadline, std::move(done));
+    }));
 }
 
 void

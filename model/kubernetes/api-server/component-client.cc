@@ -142,7 +142,7 @@ ComponentClient::Receive(const ApiFrame& frame)
             Finish(stream, *result);
             return;
         }
-        ns3::Simulator::Schedule(ToTime(result->retryAfter), m_life.Guard([this, stream] {
+        RunAfter(result->retryAfter, m_life.Guard([this, stream] {
             if (const auto open = m_requests.find(stream); open != m_requests.end())
             {
                 Transmit(stream, ApiFrame::Request{open->second.call, m_caller});

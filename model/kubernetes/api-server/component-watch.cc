@@ -87,13 +87,12 @@ struct ComponentWatch::State : std::enable_shared_from_this<ComponentWatch::Stat
     void Later(Duration sent, std::function<void(State&)> what)
     {
         arrives = std::max(arrives, sent + latency);
-        ns3::Simulator::Schedule(ToTime(arrives - Now()),
-                                 [self = weak_from_this(), what = std::move(what)] {
-                                     if (const auto state = self.lock())
-                                     {
-                                         what(*state);
-                                     }
-                                 });
+        RunAfter(arrives - Now(), [self = weak_from_this(), what = std::move(what)] {
+            if (const auto state = self.lock())
+            {
+                what(*state);
+            }
+        });
     }
 
     ApiServer& server;
@@ -127,13 +126,12 @@ ComponentWatch::~ComponentWatch()
 void
 ComponentWatch::Start(Revision after)
 {
-    ns3::Simulator::Schedule(ToTime(m_state->latency),
-                             [self = std::weak_ptr<State>(m_state), after] {
-                                 if (const auto state = self.lock())
-                                 {
-                                     state->Begin(after);
-                                 }
-                             });
+    RunAfter(m_state->latency, [self = std::weak_ptr<State>(m_state), after] {
+        if (const auto state = self.lock())
+        {
+            state->Begin(after);
+        }
+    });
 }
 
 } // namespace etcdlab::kube

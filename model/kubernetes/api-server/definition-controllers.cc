@@ -89,7 +89,7 @@ DefinitionControllers::OnChange(const Object& definition)
     if (body->namesAccepted && !body->established && m_established.insert(definition.uid).second)
     {
         const auto delay = m_server.Setup().count > 1 ? ESTABLISHING_DELAY : Duration(0);
-        ns3::Simulator::Schedule(ToTime(delay), m_life.Guard([this, key] {
+        RunAfter(delay, m_life.Guard([this, key] {
             Put(m_establishing, [this, key] { return SetStatus(key, true); });
         }));
     }

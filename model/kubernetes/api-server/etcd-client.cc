@@ -166,7 +166,7 @@ EtcdClient::Try(const std::shared_ptr<Pending>& pending)
             }
             if (const auto wait = RetryDelay(*pending, result))
             {
-                ns3::Simulator::Schedule(ToTime(*wait), m_life.Guard([this, pending] {
+                RunAfter(*wait, m_life.Guard([this, pending] {
                     if (pending->done)
                     {
                         Try(pending);

@@ -26,17 +26,16 @@ FixedDelayStream::Send(Chunk&& chunk)
         return;
     }
     m_bytesSent += chunk.bytes;
-    ns3::Simulator::Schedule(
-        ToTime(m_delay), [from = m_self, to = m_peer, sent = std::move(chunk)]() mutable {
-            if (const auto receiver = to.lock(); receiver && !receiver->m_ended)
-            {
-                receiver->Arrive(std::move(sent));
-            }
-            else if (const auto sender = from.lock(); sender && sender->m_hasPower())
-            {
-                sender->Reset(); // The other end is gone, and its node has been powered on again.
-            }
-        });
+    RunAfter(m_delay, [from = m_self, to = m_peer, sent = std::move(chunk)]() mutable {
+        if (const auto receiver = to.lock(); receiver && !receiver->m_ended)
+        {
+            receiver->Arrive(std::move(sent));
+        }
+        else if (const auto sender = from.lock(); sender && sender->m_hasPower())
+        {
+            sender->Reset(); // The other end is gone, and its node has been powered on again.
+        }
+    });
 }
 
 void
@@ -50,7 +49,7 @@ FixedDelayStream::Abort()
 {
     if (!std::exchange(m_ended, true) && !m_peer.expired() && m_hasPower())
     {
-        ns3::Simulator::Schedule(ToTime(m_delay), [to = m_peer] {
+        RunAfter(m_delay, [to = m_peer] {
             if (const auto receiver = to.lock())
             {
                 receiver->Reset();

@@ -124,7 +124,7 @@ GrpcChannel::Impl::SendQuestions(std::size_t i)
 void
 GrpcChannel::Impl::Schedule(Duration delay, std::function<void()> what)
 {
-    ns3::Simulator::Schedule(ToTime(delay), [weak = weak_from_this(), what = std::move(what)] {
+    RunAfter(delay, [weak = weak_from_this(), what = std::move(what)] {
         const auto self = weak.lock();
         if (self && !self->closed)
         {

@@ -69,9 +69,8 @@ MessageStream::ReceiveEarly(MessageBurst& burst, MessageStream& sender)
     }
     if (arrival && m_duplicates >= DUPLICATES)
     {
-        ns3::Simulator::Schedule(ToTime(*arrival - now), [from = burst.from, upTo = burst.end] {
-            from->HolesReported(upTo);
-        });
+        RunAfter(*arrival - now,
+                 [from = burst.from, upTo = burst.end] { from->HolesReported(upTo); });
     }
     sender.ArmTimer();
     burst.from = nullptr; // each end may hold early bursts of the other

@@ -159,7 +159,7 @@ MessageStream::ArmTimer()
         return;
     }
     m_timer = at;
-    ns3::Simulator::Schedule(ToTime(at - now), [self = shared_from_this(), at] {
+    RunAfter(at - now, [self = shared_from_this(), at] {
         if (self->m_timer == at && !self->m_dead)
         {
             self->m_timer = Duration(-1);
@@ -204,7 +204,7 @@ MessageStream::TimedOut()
     {
         // The clock starts when the data were sent, which was one timeout ago.
         const auto left = std::max(m_userTimeout - (Deadline() - m_progress), Duration(0));
-        ns3::Simulator::Schedule(ToTime(left), [self = shared_from_this(), at = m_acknowledged] {
+        RunAfter(left, [self = shared_from_this(), at = m_acknowledged] {
             self->m_userTiming = false;
             if (!self->m_dead)
             {

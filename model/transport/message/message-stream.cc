@@ -364,20 +364,19 @@ MessageStream::ScheduleWake()
     {
         if (!std::exchange(m_waking, true))
         {
-            ns3::Simulator::Schedule(ToTime(m_acknowledgements.front().arrival - Now()),
-                                     [self = shared_from_this()] {
-                                         self->m_waking = false;
-                                         self->Wake();
-                                     });
+            RunAfter(m_acknowledgements.front().arrival - Now(), [self = shared_from_this()] {
+                self->m_waking = false;
+                self->Wake();
+            });
         }
         return;
     }
     if (m_peer != nullptr && m_peer->m_acknowledgeAt >= Duration(0))
     {
-        ns3::Simulator::Schedule(ToTime(m_peer->m_acknowledgeAt - Now()),
-                                 [self = shared_from_this(), peer = m_peer->shared_from_this()] {
-                                     peer->SettleDelayed(Now(), *self);
-                                 });
+        RunAfter(m_peer->m_acknowledgeAt - Now(),
+                 [self = shared_from_this(), peer = m_peer->shared_from_this()] {
+                     peer->SettleDelayed(Now(), *self);
+                 });
     }
 }
 

@@ -204,7 +204,10 @@ MessageLink::Pass(std::size_t index, const Packets& packets, Duration now, bool 
     if (m_meters != nullptr)
     {
         auto& meter = (*m_meters)[index];
-        meter.Drop(packets.traffic, packets.count - sent.count, now);
+        if (sent.count < packets.count)
+        {
+            meter.Drop(packets.traffic, packets.count - sent.count, now);
+        }
         if (sent.count > 0)
         {
             const auto behindOwn = (direction.free - start) * (sent.count - 1) / (2 * sent.count);
