@@ -37,7 +37,8 @@ RunController::RunController(World& world,
       m_scenario(world.GetScenario()),
       m_automatic(m_scenario.AutomaticLengths()),
       m_load(world, timelines),
-      m_stalls(world, [this] { return m_settler ? m_settler->IsDone() : !m_watchesBacklog; }),
+      m_stalls(
+          world, timelines, [this] { return m_settler ? m_settler->IsDone() : !m_watchesBacklog; }),
       m_trend(isOverloaded ? Trend::OVERLOADED : Trend::STEADY)
 {
     if (m_scenario.HasScheduledEvents() || m_scenario.kubernetes)

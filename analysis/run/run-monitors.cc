@@ -17,7 +17,7 @@ namespace etcdlab
 namespace
 {
 
-constexpr Duration STALL_POLL = std::chrono::seconds(30);
+constexpr Duration STALL_POLL = std::chrono::seconds(10);
 /// Requests that never complete are recorded as waiting for at least this long. That is more than
 /// the 7 s after which etcd gives a request up (MemberConfig::RequestTimeout).
 constexpr Duration SHOWN_WAIT = std::chrono::seconds(10);
@@ -211,21 +211,24 @@ UtilizationMonitor::Finish(RunResult& result) const
                   [&bypassed](const Utilization& each) { return Contains(bypassed, each.at); });
 }
 
-StallMonitor::StallMonitor(World& world, std::function<bool()> hasSettled)
+StallMonitor::StallMonitor(World& world,
+                           const TimelineObserver& timelines,
+                           std::function<bool()> hasSettled)
     : m_world(world),
+      m_timelines(timelines),
       m_hasSettled(std::move(hasSettled))
 {
     world.OnRequestBegun([this](const auto& record) {
         if (!record.isFurther)
         {
-            ++m_waiting;
+            ++m_waiting[record.client];
             m_lastStart = Now();
         }
     });
     world.OnRequestEnded([this](auto, const auto& record, const auto&, const auto*) {
         if (!record.isFurther)
         {
-            --m_waiting;
+            --m_waiting[record.client];
             m_lastEnd = Now();
         }
     });
@@ -237,16 +240,24 @@ StallMonitor::Check()
 {
     const auto& scenario = m_world.GetScenario();
     const auto& client = scenario.client;
+    std::uint64_t waiting = 0;
+    bool mayGetThrough = m_timelines.MayRecover();
+    for (const auto& [apiServer, requests] : m_waiting)
+    {
+        waiting += requests;
+        mayGetThrough |= requests > 0 && m_timelines.ShareAt(apiServer, Now()) > 0;
+    }
     const auto patience = m_world.GetFaultLog().empty()
                               ? PATIENCE_WITHOUT_FAULTS
-                              : client.timeout + client.DeadConnectionTimeout() + LONGEST_BACKOFF;
+                              : client.timeout + client.DeadConnectionTimeout() +
+                                    (mayGetThrough ? LONGEST_BACKOFF : SHOWN_WAIT);
     const auto lastFault = m_world.GetLoadBegin().value_or(m_world.GetBegin().value_or(Now())) +
                            scenario.LastScheduledEvent();
     const bool arriving = scenario.workload.rate > 0 &&
-                          std::ranges::any_of(m_world.GetClients(), [this](const auto& each) {
-                              return each->GetCompleted() + m_waiting < each->GetTotal();
+                          std::ranges::any_of(m_world.GetClients(), [waiting](const auto& each) {
+                              return each->GetCompleted() + waiting < each->GetTotal();
                           });
-    if (m_waiting > 0 && !arriving && m_hasSettled() &&
+    if (waiting > 0 && !arriving && m_hasSettled() &&
         Now() > std::max({m_lastStart, m_lastEnd, lastFault}) + patience)
     {
         m_world.Abandon(std::max({m_lastEnd, std::max(m_lastStart, lastFault) + SHOWN_WAIT}));

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/results/run-result.h"
+#include "analysis/run/timeline-observer.h"
 #include "helper/world.h"
 
 #include <map>
@@ -55,14 +56,15 @@ class StallMonitor
 {
   public:
     /// @param hasSettled until it is true, the run goes on
-    StallMonitor(World& world, std::function<bool()> hasSettled);
+    StallMonitor(World& world, const TimelineObserver& timelines, std::function<bool()> hasSettled);
 
   private:
     void Check();
 
     World& m_world;
+    const TimelineObserver& m_timelines;
     std::function<bool()> m_hasSettled;
-    std::uint64_t m_waiting = 0; //!< Apart from further requests.
+    std::map<std::string, std::uint64_t> m_waiting; //!< By API server, apart from further requests.
     Duration m_lastStart{0};
     Duration m_lastEnd{0};
 };

@@ -135,8 +135,10 @@ Settler::NoteChanges()
     m_lastChange = std::max({m_lastChange, m_lastProgress, m_timelines.LastChange()});
     if (const auto& faults = m_world.GetFaultLog(); !faults.empty())
     {
-        m_timers.failingFor =
-            std::max(m_lastFault, m_timelines.LastChange()) - faults.front().start;
+        // Once everything is up, a connection that comes back can only change the latency.
+        const bool mayChange = MeasuresLatency() || m_scenario.kubernetes || !m_timelines.IsAllUp();
+        const auto last = std::max(m_lastFault, m_timelines.LastChange());
+        m_timers.failingFor = mayChange ? last - faults.front().start : Duration{0};
     }
     m_timers.losesPackets = LosesPackets(m_scenario, m_world.GetFaultLog());
     m_timers.hasDeadConnection = m_timelines.MayRecover();
@@ -186,6 +188,12 @@ Settler::MustSettle() const
 {
     return m_scenario.HasScheduledEvents() ||
            (m_scenario.kubernetes && m_timelines.LastChange() > Duration{0});
+}
+
+bool
+Settler::MeasuresLatency() const
+{
+    return !m_scenario.automatic || m_scenario.automatic->window != Duration{0};
 }
 
 bool
@@ -260,7 +268,7 @@ Settler::SettlingIn(Window stretch) const
 bool
 Settler::HasMeasuredEnough() const
 {
-    if (!m_settling || m_settling->keepsChanging || m_settling->isOverloaded)
+    if (!MeasuresLatency() || !m_settling || m_settling->keepsChanging || m_settling->isOverloaded)
     {
         return true;
     }

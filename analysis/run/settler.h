@@ -64,6 +64,7 @@ class Settler
     void NoteChanges();
     void NoteKubernetes();
     bool MustSettle() const;
+    bool MeasuresLatency() const;
     bool HasChangedSinceSettling() const;
     std::optional<Settling> TrySettling() const;
     std::optional<Settling> SettlingIn(Window stretch) const;

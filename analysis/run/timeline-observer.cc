@@ -317,6 +317,14 @@ TimelineObserver::Silences(const Timeline& commit, const std::vector<Reign>& rei
     return silences;
 }
 
+bool
+TimelineObserver::IsAllUp() const
+{
+    const auto isUp = [](const Track& track) { return track.ShareAt(Now()) == 1; };
+    return isUp(m_voters) &&
+           std::ranges::all_of(m_apiServers, isUp, &std::pair<const std::string, Track>::second);
+}
+
 double
 TimelineObserver::ShareAt(const std::string& apiServer, Duration time) const
 {

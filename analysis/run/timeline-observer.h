@@ -40,6 +40,9 @@ class TimelineObserver
         return m_mayRecover;
     }
 
+    /// Whether every voter that runs, and every API server, would serve all writes now.
+    bool IsAllUp() const;
+
     /// The share of an API server's connections that led to the leader at a time.
     double ShareAt(const std::string& apiServer, Duration time) const;
 

@@ -51,7 +51,7 @@ struct AutomaticConfig
     bool count = false;
     bool warmup = false;
     /// For how long a run measures at least, after its last change if it has scheduled events. A study
-    /// may set it. Not in files.
+    /// may set it, and sets 0 if it asks only about outages. Not in files.
     std::optional<Duration> window = {};
     bool operator==(const AutomaticConfig&) const = default;
 };

@@ -28,7 +28,8 @@ struct FailureRun
 };
 
 /// @param scenario with an open loop or Kubernetes, and with its faults at FailureTime, if it has any
-/// @param window for how long the settled cluster is measured, at least
+/// @param window for how long the settled cluster is measured, at least. With 0, the run ends as soon
+/// as its outages are known
 FailureRun RunUntilSettled(Scenario scenario, Duration window, const Simulation& simulate);
 
 /// What a review keeps of a run. It travels as JSON from a worker process, or through the web app.
