@@ -115,10 +115,22 @@ CollectKubernetes(const World& world, RunResult& result)
     NumberRequests(result.requests);
 }
 
+std::size_t
+CountRecords(const std::vector<ns3::Ptr<KvClient>>& clients)
+{
+    std::size_t count = 0;
+    for (const auto& client : clients)
+    {
+        count += client->Records().size();
+    }
+    return count;
+}
+
 /// All clients' requests in the order of their starts, then in the order of the clients.
 std::vector<RequestRecord>
 CollectRequests(const std::vector<ns3::Ptr<KvClient>>& clients)
 {
+    const auto count = CountRecords(clients);
     std::vector<RequestRecord> all;
     for (const auto& client : clients)
     {
@@ -126,12 +138,11 @@ CollectRequests(const std::vector<ns3::Ptr<KvClient>>& clients)
         if (all.empty())
         {
             all = std::move(records);
+            all.reserve(count);
         }
         else
         {
-            all.insert(all.end(),
-                       std::make_move_iterator(records.begin()),
-                       std::make_move_iterator(records.end()));
+            std::ranges::move(records, std::back_inserter(all));
         }
     }
     NumberRequests(all);
@@ -389,12 +400,7 @@ CollectSoFar(World& world)
 {
     RunResult result;
     result.facts = CollectFacts(world.GetScenario(), world, Now());
-    std::size_t count = 0;
-    for (const auto& client : world.GetClients())
-    {
-        count += client->Records().size();
-    }
-    result.requests.reserve(count);
+    result.requests.reserve(CountRecords(world.GetClients()));
     for (const auto& client : world.GetClients())
     {
         const auto& records = client->Records();
