@@ -33,6 +33,8 @@ class LoadLog
         return m_requests;
     }
 
+    std::span<const SentRequest> SentIn(Window time) const;
+
     /// Of every request that was sent before this time, it is known whether it is bad.
     Duration KnownUntil() const;
 
@@ -51,7 +53,6 @@ class LoadLog
   private:
     void TakeEnd(const RequestRecord& record);
     bool IsCutOff(const std::string& apiServer, Duration time) const;
-    std::span<const SentRequest> SentIn(Window time) const;
 
     const World& m_world;
     const TimelineObserver& m_timelines;

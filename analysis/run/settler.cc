@@ -264,7 +264,7 @@ Settler::SettlingIn(Window stretch) const
     return Settling{stretch, m_lastChange > stretch.start, trend == Trend::OVERLOADED};
 }
 
-/// The requests since the last change are the sample of the last phase's latency.
+/// The successful requests since the last change are the sample of the last phase's latency.
 bool
 Settler::HasMeasuredEnough() const
 {
@@ -281,10 +281,12 @@ Settler::HasMeasuredEnough() const
     {
         return false;
     }
+    std::vector<SentRequest> served;
+    std::ranges::copy_if(
+        m_load.SentIn(sample), std::back_inserter(served), &SentRequest::succeeded);
     return sample.Length() >= MOST_HORIZONS * m_settling->lastHorizon.Length() ||
-           HalvesAreAlike(sample, LATENCIES_ALIKE, [this](Window half) {
-               return MeanLatencyMs(m_load.Requests(), half);
-           });
+           HalvesAreAlike(
+               sample, LATENCIES_ALIKE, [&](Window half) { return MeanLatencyMs(served, half); });
 }
 
 /// It ends after whole seconds, so that a `duration` measures the same requests.

@@ -180,7 +180,7 @@ TEST_F(SweepProgram, RunsThatGoWrongAreToldFromEachOther)
       "axes": [{"variants": {"$case": {
         "fine": {},
         "hopeless": {"client.timeout": "0.01ms"},
-        "long": {"workload.count": 200000}}}}],
+        "long": {"workload.count": 500000, "transport": "tcp"}}}}],
       "metrics": {"put_mean_ms": "/latency_ms/put/all/mean"},
       "limits": {"time": "3s"}})");
     EXPECT_EQ(Etcdlab("sweep " + plan.string() + " -o a.db"), 1);

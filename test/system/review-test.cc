@@ -220,6 +220,29 @@ TEST(FailureRun, LastsUntilTheRecoveryHardlyAffectsLatency)
     EXPECT_NEAR(run.summary.phases.at("degraded").at("writes").latency.mean, 197.5, 197.5 * 0.05);
 }
 
+TEST(FailureRun, FindsTheSameOutagesSoonerIfItMeasuresNoLatency)
+{
+    for (const char* fault : {"{at: 1s, for: 60s, type: link-down, link: a-b}",
+                              "{at: 1s, for: 60s, type: partition, groups: [[a], [b, c]]}"})
+    {
+        const auto scenario = ReadScenarioText(
+            std::string("{topology: {type: stacked, members: [a, b, c]}, leader: a, "
+                        "default_link: {rtt: 20ms}, faults: [") +
+                fault + "]}",
+            "cut.yaml");
+        const auto whole = study::RunUntilSettled(scenario, std::chrono::seconds(2), RunUnwatched);
+        const auto brief = study::RunUntilSettled(scenario, {}, RunUnwatched);
+        EXPECT_LT(brief.length, whole.length * 2 / 3) << fault;
+        for (const char* metric : {"recovery_ms", "no_commit_ms", "cut_off_ms", "bad_s"})
+        {
+            const auto& path = study::MetricNamed(metric).path;
+            EXPECT_EQ(study::EffectOf(brief).readings.at(path).value,
+                      study::EffectOf(whole).readings.at(path).value)
+                << fault << metric;
+        }
+    }
+}
+
 TEST_F(Reviews, DoNotSayThatAMemberLeadsIfAPolicyMayHaveReplacedIt)
 {
     Write("prefer.yaml",

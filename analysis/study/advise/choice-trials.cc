@@ -92,7 +92,8 @@ BeginLossTrials(const Choice& choice, AdviceStep::Part part, const Alternative& 
             chosen.resize(seeds);
             for (const auto i : chosen)
             {
-                trials.push_back({part, read(layout.trials[i].settings), loss});
+                trials.push_back(
+                    {part, read(layout.trials[i].settings), loss, layout.trials[i].window});
             }
         }
     }
@@ -185,13 +186,12 @@ BeginTrials(Choice& choice,
     return BeginLossTrials(choice, part, alternative);
 }
 
-/// The seeds of a loss are so many that they need no further time for its latency.
 nlohmann::ordered_json
 SimulateTrial(const ChoiceTrial& trial, const Simulator& simulator)
 {
     return SummaryJson(trial.part == AdviceStep::Part::LEADERS
                            ? MakeSummary(RunEveryLeader(trial.scenario, simulator.run).front())
-                           : RunUntilSettled(trial.scenario, {}, simulator.run).summary);
+                           : RunUntilSettled(trial.scenario, trial.window, simulator.run).summary);
 }
 
 void

@@ -46,6 +46,7 @@ struct ChoiceTrial
     AdviceStep::Part part = AdviceStep::Part::LEADERS;
     Scenario scenario;
     std::size_t loss = 0; //!< An index in Choice::losses, unless the part is LEADERS.
+    Duration window{0};   //!< See RunUntilSettled.
 };
 
 /// The simulations of a part of a choice. It loses the figures that they will replace.

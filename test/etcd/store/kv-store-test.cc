@@ -197,6 +197,24 @@ TEST(KvStore, ACompactionForgetsKeysThatWereDeletedByThen)
     EXPECT_EQ(store.Range(Get("a")).kvs.at(0).version, 3);
 }
 
+TEST(KvStore, ACopyAndItsOriginalGoTheirOwnWays)
+{
+    KvStore store;
+    store.Put({"a", {10, 1}, 0});
+    const auto snapshot = store;
+    store.Put({"a", {10, 2}, 0});
+    auto restored = snapshot;
+    restored.Put({"a", {10, 3}, 0});
+    store.Put({"a", {10, 4}, 0});
+    EXPECT_EQ(store.Range(Get("a", 3)).kvs.at(0).value.id, 2U);
+    store.Compact(4);
+
+    EXPECT_EQ(Versions(snapshot), (std::vector<Revision>{2}));
+    EXPECT_EQ(Versions(restored), (std::vector<Revision>{2, 3}));
+    EXPECT_EQ(restored.Range(Get("a")).kvs.at(0).value.id, 3U);
+    EXPECT_EQ(Versions(store), (std::vector<Revision>{4}));
+}
+
 TEST(KvStore, AnOlderCompactionChangesNothing)
 {
     auto store = Eventful();
