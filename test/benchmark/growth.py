@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-only
-"""What people wait for, at the usual size and at ten and a hundred times it: a run, a sweep, an advice.
+"""What people wait for: everyday commands, and a run, a sweep and an advice at the usual size and at 10 and 100 times it.
 
     test/benchmark/growth.py PROGRAM OTHER      OTHER: another etcdlab, to compare with
 
@@ -13,6 +13,7 @@ import math
 import os
 import pathlib
 import random
+import shutil
 import sqlite3
 import subprocess
 import sys
@@ -20,7 +21,17 @@ import tempfile
 import time
 
 SCENARIOS = pathlib.Path(__file__).resolve().parents[2] / "scenarios"
+TESTS = pathlib.Path(__file__).resolve().parents[1]
 SIZES = (1, 10, 100)
+COMMANDS = ("run cluster.yaml",
+            "run cluster.yaml --fault crash:leader@5s",
+            "compare cluster.yaml witness.yaml",
+            "compare cluster.yaml witness.yaml --fault crash:leader@5s",
+            "capacity lan",
+            "advise regions",
+            "review cluster.yaml witness.yaml",
+            "review five.yaml",
+            "review zones.yaml")
 
 
 @dataclasses.dataclass
@@ -111,10 +122,21 @@ def advice(program, other, size):
             "memory, MB": f"{own.megabytes:.0f}"}
 
 
+def print_commands(program, other):
+    """Each program has its own defaults."""
+    shutil.copytree(TESTS / "benchmark/clusters", ".", dirs_exist_ok=True)
+    shutil.copy(TESTS / "system/cases/kubernetes/zones.yaml", ".")
+    print("| command | seconds | the other commit's |\n|---|---|---|")
+    for command in COMMANDS:
+        own, theirs = (measure(each, *command.split(), "--out", tempfile.mkdtemp(dir=".")) for each in (program, other))
+        print(f"| `{command}` | {own.processor:.2f} | {theirs.processor:.2f} |", flush=True)
+
+
 def main():
     program, other = (os.path.abspath(path) for path in sys.argv[1:])
-    print("| figure | usual | x 10 | x 100 |\n|---|---|---|---|")
     with tempfile.TemporaryDirectory() as directory, contextlib.chdir(directory):
+        print_commands(program, other)
+        print("\n| figure | usual | x 10 | x 100 |\n|---|---|---|---|")
         for part in (runs, sweeps, advice):
             columns = [part(program, other, size) for size in SIZES]
             for figure in columns[0]:

@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# Build the preset `benchmark` and another commit, and print two tables: how times grow (growth.py), and figures with their limits
+# Build the preset `benchmark` and another commit, and print the times of commands and how they grow (growth.py), and figures with their limits
 # (benchmark.cc). A machine that does nothing else gives the narrowest spreads. test/run.sh does not run it: timings are figures to
 # look at, not tests.
 #
 #   test/benchmark/run.sh [REPETITIONS [COMMIT]]
 #
-# REPETITIONS of a run against the bare ns-3 program; default 15. COMMIT to compare with; default 5c61b05, as in docs/developers/benchmarks.md.
+# REPETITIONS of a run against the bare ns-3 program; default 15. COMMIT to compare with; default 1df8ab89, as in docs/developers/benchmarks.md.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-commit=$(git rev-parse --verify --short "${2:-5c61b05}^{commit}") || exit 2
+commit=$(git rev-parse --verify --short "${2:-1df8ab89}^{commit}") || exit 2
 other=build/benchmark/commit-$commit
 {
     scenarios/setup.sh
