@@ -24,6 +24,9 @@ set(ETCDLAB_SLOW_TESTS
     Reviews.DoNotCountAFailureAsSurvived* SoundProgram.ACapacityHoldsInALongerRun
     SweepProgram.ASweepBecomesAFigureForPrint SoundProgram.ImportKeepsTheRarestFsyncs Import.OfHostsIsFollowedByCommandsThatWork
     Program.AdviseForTheThesisLinks* Program.AdviseHasTheOutageOfKubernetes* ApiServer.AnIdleClusterAsks*
+    */PublishedTable.*/threezones Invariance.AnObjectiveAboutAFailoverHas* Invariance.ACapacityUses* LengthOfRun.CoversASnapshot*
+    LengthOfRun.WarmsUpBeforeAFault* ControlPlanes.ShowInAReview* Reviews.DoNotLetALostQuorum* Reviews.WaitForAProxy*
+    Reviews.WaitForTheLongerLease* ControlRun.ThatFails*
     # Cases that have no short test yet, although their commands and faults do. The default part does not check them.
     SoundProgram.TimersDoNotTake* HealthChecks.MustConnect* ReportProgram.ShowsWhatWasMeasuredOfTheSame* Recovery.WatchesMissChanges*
     RunLadder.FollowsTheRequestsOfAnApiServer Fault.GracefulStopCutsOff* LargeCluster.RunsWithManyMembers*

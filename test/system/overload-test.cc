@@ -79,6 +79,17 @@ TEST(Overload, IsNotCausedByAFullDatabase)
     EXPECT_FALSE(Warns(run, "start-up")) << "the time before the alarm is no transient";
 }
 
+TEST(FullDatabase, IsReportedInARunWithFaults)
+{
+    // 50 puts of 1 KiB per second fill 1 MB in 20 s.
+    const auto run = RunCase("lan",
+                             {"workload.rate=50/s",
+                              "workload.duration=40s",
+                              "member.quota_backend_bytes=1MB",
+                              R"(faults=[{"at":"5s","type":"crash","target":"e3"}])"});
+    EXPECT_TRUE(Warns(run, "full-database"));
+}
+
 TEST(Overload, IsThatWithoutFaultsAndQuota)
 {
     // The leader's links of 10 Mbit/s carry about 58 puts of 20 KiB a second.

@@ -71,6 +71,7 @@ class Analysis
             return {};
         }
         m_state.overload = overload;
+        m_state.filledDatabase = DatabaseFullAt(m_result.requests).has_value();
         if (m_scenario.HasSteadyState())
         {
             FindObstacles();
@@ -150,7 +151,6 @@ class Analysis
 
     void FindObstacles()
     {
-        m_state.filledDatabase = DatabaseFullAt(m_result.requests).has_value();
         const auto series = UnderFullLoad();
         const double within = m_scenario.until ? m_scenario.until->within.value : MEAN_WITHIN;
         m_state.transient = series.Transient(within / 5);

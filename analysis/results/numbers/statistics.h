@@ -47,7 +47,7 @@ LatencyStatistics MakeStatisticsWithFailures(std::vector<Duration> samples,
 /// The share that a quantile's name stands for: 0.999 for "p99.9". Empty if it is no such name.
 std::optional<double> QuantileShare(std::string_view name);
 
-/// Into ascending order, in less than half the time of std::sort.
+/// Into ascending order. It avoids the mispredicted branches that slow std::sort down on random samples.
 void SortSamples(std::vector<Duration>& samples);
 void SortSamples(std::vector<double>& samples);
 
