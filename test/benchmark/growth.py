@@ -127,8 +127,9 @@ def print_commands(program, other):
     shutil.copytree(TESTS / "benchmark/clusters", ".", dirs_exist_ok=True)
     shutil.copy(TESTS / "system/cases/kubernetes/zones.yaml", ".")
     print("| command | seconds | the other commit's |\n|---|---|---|")
-    for command in COMMANDS:
-        own, theirs = (measure(each, *command.split(), "--out", tempfile.mkdtemp(dir=".")) for each in (program, other))
+    for number, command in enumerate(COMMANDS):
+        own = measure(program, *command.split(), "--out", f"own-{number}")
+        theirs = measure(other, *command.split(), "--out", f"other-{number}")
         print(f"| `{command}` | {own.processor:.2f} | {theirs.processor:.2f} |", flush=True)
 
 
