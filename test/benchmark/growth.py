@@ -20,7 +20,6 @@ import sys
 import tempfile
 import time
 
-SCENARIOS = pathlib.Path(__file__).resolve().parents[2] / "scenarios"
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 SIZES = (1, 10, 100)
 COMMANDS = ("run cluster.yaml",
@@ -61,7 +60,8 @@ def least(*commands):
 
 
 def run(program, scenario, *settings):
-    return (program, "run", SCENARIOS / f"{scenario}.json", "--out", "run",
+    """Each program reads its own edition of a built-in scenario."""
+    return (program, "run", scenario, "--out", tempfile.mkdtemp(dir="."),
             *(f"--set={setting}" for setting in ("transport=message", *settings)))
 
 
@@ -78,7 +78,7 @@ def sweep(program, count, **settings):
     delays = {"delay_factor": {"from": 0.2, "to": 1.2, "count": count // 2}}
     routes = {"$route": {"round robin": {"client.balancer": "round-robin"}, "leader proxy": {"proxy": {}}}}
     pathlib.Path("plan.json").write_text(json.dumps({
-        "scenario": str(SCENARIOS / "seed.json"), "settings": {"transport": "message", **settings},
+        "scenario": "seed", "settings": {"transport": "message", **settings},
         "axes": [{"grid": delays}, {"variants": routes}], "metrics": {"mean": "/latency_ms/put/all/mean"}}))
     cost = measure(program, "sweep", "plan.json", "--out", "sweep.db")
     with contextlib.closing(sqlite3.connect("sweep.db")) as file:
