@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-2.0-only
-"""What people wait for: everyday commands, and a run, a sweep and an advice at the usual size and at 10 and 100 times it.
+"""What people wait for: everyday commands, and a run, a sweep and an advice at 1, 10 and 100 times the usual size.
 
     test/benchmark/growth.py PROGRAM OTHER      OTHER: another etcdlab, to compare with
 
