@@ -25,9 +25,9 @@ count() {
 }
 # @param transport  @param requests
 baseline() { count "$2" scenarios/baseline.json "transport=$1" "workload.count=$2"; }
-# @param requests, of which there are 1000 in a second
+# @param requests, at 1000/s
 lan() { count "$1" scenarios/reference-lan.json transport=message workload.{rate=1000/s,warmup=0,count="$1"}; }
-# @param requests of each of the five API servers, of which it makes one in 50 s
+# @param requests per API server, one every 50 s
 idle() {
     count $((5 * $1)) test/benchmark/clusters/five.yaml leader=e1 default_interfaces=false client.tls=false \
         workload.{rate=0.02/s,arrivals=even,staggered=false,warmup=0,count="$1"}
