@@ -116,7 +116,7 @@ class Session:
             output = output.replace(str(scenarios), "/usr/share/etcdlab")
         output = re.sub(r"\(commit [\w-]+\)", "(commit ...)", output)
         output = re.sub(r".*simulated seconds per second.*\n", "", output)  # the speed of `etcdlab swarm`
-        output = re.sub(r"(?m)^\S+: \d+ %, \d+ of \d+ \w+.*\n", "", output)  # progress, which a slow machine shows
+        output = re.sub(r"(?m)^\S+: (\d+ %, \d+ of \d+ \w+.*|\d+ requests)\n", "", output)  # a slow machine's progress
         return "".join(line.rstrip() + "\n" for line in output.splitlines())
 
 

@@ -127,6 +127,7 @@ SentRequestsOf(const Scenario& scenario, const RunResult& result)
         return sent;
     }
     const auto nodes = scenario.ClientNodes();
+    sent.reserve(result.requests.size());
     for (const auto& request : result.requests)
     {
         // Only another one's load reaches an API server that has joined.

@@ -137,7 +137,7 @@ class InvariantChecker : public Observer
     Accounting m_accounting;
     std::uint64_t m_events = 0;
     std::vector<Member> m_members;
-    std::vector<Place> m_places; //!< by index
+    std::deque<Place> m_places; //!< by index
     std::map<std::pair<Index, Term>, Sighting> m_others;
     std::map<Term, Leadership> m_leaders;
     std::map<Term, Commit> m_commits; //!< the last entry that the leader of each term has committed

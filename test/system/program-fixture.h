@@ -2,6 +2,7 @@
 // For tests that run the program as people do.
 #pragma once
 
+#include "model/base/regular-expression.h"
 #include "test/system/files.h"
 
 #include <gtest/gtest.h>
@@ -9,6 +10,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <sstream>
 #include <string>
 #include <sys/wait.h>
 
@@ -44,7 +46,23 @@ class ProgramFixture : public testing::Test
                              arguments + " >'" + (to.empty() ? out.string() : to) + "' 2>'" +
                              err.string() + "'";
         const auto status = std::system(command.c_str());
-        return {WIFEXITED(status) ? WEXITSTATUS(status) : -1, Contents(out), Contents(err)};
+        return {WIFEXITED(status) ? WEXITSTATUS(status) : -1,
+                Contents(out),
+                WithoutProgress(Contents(err))};
+    }
+
+    /// Whether progress appears depends on the machine's speed.
+    static std::string WithoutProgress(const std::string& errors)
+    {
+        static const RegularExpression PROGRESS(
+            R"(.{1,99}: (\d+ %, \d+ of \d+ \w+.*|\d+ requests))");
+        std::string rest;
+        std::istringstream lines(errors);
+        for (std::string line; std::getline(lines, line);)
+        {
+            rest += PROGRESS.Match(line) ? "" : line + (lines.eof() ? "" : "\n");
+        }
+        return rest;
     }
 
     /// @return the exit code of a shell's command, run in the test's directory

@@ -185,9 +185,18 @@ TEST_F(Program, PagesOfReferenceAreWhatTheProgramPrints)
         << "test/renew.sh quick writes it anew";
 }
 
-TEST_F(Program, NoProgressLineGoesToAFile)
+// The program is stopped for longer than the 5 s between two lines, which costs no CPU time.
+TEST_F(Program, ALongRunWritesPlainLinesOfProgressToAPipe)
 {
-    EXPECT_EQ(Run("run SCENARIOS/lan.json").err, "");
+    const auto run = "'" + m_program.string() + "' run lan --set workload.count=50000";
+    ASSERT_EQ(Shell("{ " + run +
+                    " >/dev/null & sleep 0.2; kill -STOP $!; sleep 5; kill -CONT $!; " +
+                    "wait $!; } 2>&1 | cat >progress"),
+              0);
+    const auto progress = Contents(m_directory / "progress");
+    EXPECT_TRUE(progress.starts_with("lan: ")) << progress;
+    EXPECT_TRUE(progress.ends_with(" requests\n")) << progress;
+    EXPECT_EQ(WithoutProgress(progress), "");
 }
 
 } // namespace

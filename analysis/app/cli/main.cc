@@ -9,6 +9,7 @@
 #include "helper/scenario/document.h"
 #include "model/base/nearest.h"
 #include "model/base/output-file.h"
+#include "model/base/progress-line.h"
 
 #include <iostream>
 #include <memory>
@@ -274,6 +275,7 @@ int
 main(int argc, char** argv)
 {
     using namespace etcdlab::app;
+    etcdlab::ProgressLine::AlsoWithoutTerminal();
     const int code = Execute(argc, argv);
     if (!std::cout.flush() && code == 0)
     {

@@ -4,46 +4,27 @@
 #include "analysis/results/numbers/text.h"
 
 #include <algorithm>
-#include <cstdio>
 
 namespace etcdlab::study
 {
 
 BatchProgress::BatchProgress(std::string title, std::uint64_t before, std::string things)
-    : m_title(std::move(title)),
-      m_things(std::move(things)),
+    : m_things(std::move(things)),
       m_before(before),
-      m_line(m_title),
-      m_start(Clock::now()),
-      m_last(m_start)
+      m_line(std::move(title)),
+      m_start(Clock::now())
 {
 }
 
 void
 BatchProgress::Show(std::uint64_t ended, std::uint64_t known, std::uint64_t failed)
 {
-    const auto now = Clock::now();
-    if (now - m_last <
-        (m_line.Wanted() ? std::chrono::milliseconds(200) : std::chrono::milliseconds(5000)))
+    if (m_line.IsDue())
     {
-        return;
+        const std::chrono::duration<double> elapsed = Clock::now() - m_start;
+        m_line.ShowShare(known == 0 ? 1 : static_cast<double>(ended) / static_cast<double>(known),
+                         ProgressText(ended, known, m_before, failed, elapsed.count(), m_things));
     }
-    m_last = now;
-    const auto text = ProgressText(ended,
-                                   known,
-                                   m_before,
-                                   failed,
-                                   std::chrono::duration<double>(now - m_start).count(),
-                                   m_things);
-    if (!m_line.Wanted())
-    {
-        std::fprintf(stderr, "%s: %s\n", m_title.c_str(), text.c_str());
-        return;
-    }
-    constexpr std::size_t WIDTH = 24;
-    std::string bar(WIDTH, '.');
-    std::fill_n(bar.begin(), known == 0 ? WIDTH : WIDTH * ended / known, '#');
-    m_line.Show("[" + bar + "] " + text);
 }
 
 std::string

@@ -11,7 +11,7 @@
 namespace etcdlab::study
 {
 
-/// Writes to standard error: a bar that is redrawn on a terminal, else a line every few seconds.
+/// A ProgressLine with the rate, and the time that is left.
 class BatchProgress
 {
   public:
@@ -24,12 +24,10 @@ class BatchProgress
   private:
     using Clock = std::chrono::steady_clock;
 
-    std::string m_title;
     std::string m_things;
     std::uint64_t m_before;
     ProgressLine m_line;
     Clock::time_point m_start;
-    Clock::time_point m_last;
 };
 
 /// "12 %, 512 of 4000 runs, 104.2/s, 0:34 left, 3 failed"
