@@ -296,7 +296,7 @@ Scheduler::Refuse(ObjectPtr pod)
 }
 
 bool
-Scheduler::Fits(const PodBody& pod, const Object& node) const
+Scheduler::Fits(const PodBody& pod, const Object& node, const Usage& usage)
 {
     const auto& body = std::get<NodeBody>(node.body);
     const bool tolerates = !pod.spec.nodeAffinity.empty(); // daemon sets stay on lost nodes
@@ -304,12 +304,6 @@ Scheduler::Fits(const PodBody& pod, const Object& node) const
     {
         return false;
     }
-    const auto found = m_usage.find(node.key.name);
-    if (found == m_usage.end())
-    {
-        return true;
-    }
-    const auto& usage = found->second;
     return usage.pods < body.pods &&
            std::none_of(pod.spec.hostPorts.begin(),
                         pod.spec.hostPorts.end(),
@@ -323,7 +317,7 @@ Scheduler::Pick(const Object& pod)
     if (!body.spec.nodeAffinity.empty())
     {
         const auto node = m_nodes.Get({"", body.spec.nodeAffinity});
-        return node && Fits(body, *node) ? node->key.name : "";
+        return node && Fits(body, *node, m_usage[node->key.name]) ? node->key.name : "";
     }
     // Sort by pods of the same owner on the node and in its zone, then all pods, then the turn after
     // the last node picked.
@@ -332,13 +326,14 @@ Scheduler::Pick(const Object& pod)
     const auto owner = OwnerOf(pod);
     for (const auto& [key, node] : m_nodes.Items())
     {
-        if (!Fits(body, *node))
+        const auto& usage = m_usage[key.name];
+        const auto owned = usage.owners.find(owner);
+        const int siblings = owned == usage.owners.end() ? 0 : owned->second;
+        if (!Fits(body, *node, usage) || (!picked.empty() && siblings > std::get<0>(best)))
         {
             continue;
         }
-        const auto& usage = m_usage[key.name];
-        const auto siblings = usage.owners.find(owner);
-        const std::tuple rank(siblings == usage.owners.end() ? 0 : siblings->second,
+        const std::tuple rank(siblings,
                               m_inZone[{owner, ZoneOf(*node)}],
                               usage.pods,
                               key.name <= m_lastPick);

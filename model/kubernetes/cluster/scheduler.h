@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <unordered_map>
 #include <string>
 
 namespace etcdlab::kube
@@ -63,7 +64,7 @@ class Scheduler
     Task<> Refuse(ObjectPtr pod);
     Task<> FlushLeftovers();
     std::string Pick(const Object& pod);
-    bool Fits(const PodBody& pod, const Object& node) const;
+    static bool Fits(const PodBody& pod, const Object& node, const Usage& usage);
 
     Duration m_longestStay;
     std::unique_ptr<ApiClient> m_client;
@@ -74,7 +75,7 @@ class Scheduler
     std::set<ObjectKey> m_queued;
     std::map<ObjectKey, Unschedulable> m_unschedulable;
     std::map<ObjectKey, std::string> m_placed; //!< the node of each assumed or bound pod
-    std::map<std::string, Usage> m_usage;
+    std::unordered_map<std::string, Usage> m_usage; //!< by node
     std::map<std::pair<std::uint64_t, std::string>, int> m_inZone; //!< pods by owner and zone
     std::string m_lastPick;
     bool m_started = false;
