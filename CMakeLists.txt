@@ -42,13 +42,17 @@ if(COMMAND build_lib)
     return()
 endif()
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(etcdlab VERSION ${ETCDLAB_VERSION} LANGUAGES CXX
         DESCRIPTION "ns-3 model of a Kubernetes API server and its external etcd cluster")
 
-set(CMAKE_CXX_STANDARD 20)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+    message(FATAL_ERROR "etcdlab needs GCC 16 or newer, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}")
+endif()
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and scanning rules out unity builds
 
 # Adding a policy is adding a file: the lists are globs, looked at again by every build. Object libraries, because a linker
 # drops from static ones whatever registers itself.
@@ -94,9 +98,8 @@ find_library(UTF8PROC_LIBRARY utf8proc REQUIRED)
 # some of its classes depends on the two macros, yet its imported targets define neither.
 add_library(etcdlab-flags INTERFACE)
 target_compile_definitions(etcdlab-flags INTERFACE NS3_LOG_ENABLE NS3_ASSERT_ENABLE ${ETCDLAB_DEFINITIONS})
-# GCC 12 takes std::string's operator+ for overlapping copies (its bug 105651, mended in 13), and with -O1 a moved variant for
-# an uninitialised one.
-target_compile_options(etcdlab-flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wno-restrict -Wno-maybe-uninitialized)
+# With -O1, GCC takes a moved variant, and parts of std::regex, for uninitialised.
+target_compile_options(etcdlab-flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wno-maybe-uninitialized)
 if(CMAKE_UNITY_BUILD)
     # GCC takes the files joined for headers, whose unnamed namespaces it would be right to mind.
     target_compile_options(etcdlab-flags INTERFACE -Wno-subobject-linkage)
@@ -165,9 +168,6 @@ endif()
 
 find_package(CLI11 REQUIRED)
 find_package(SQLite3 REQUIRED)
-if(NOT TARGET SQLite3::SQLite3) # the name that newer versions of CMake ask for
-    add_library(SQLite3::SQLite3 ALIAS SQLite::SQLite3)
-endif()
 find_library(SQLITECPP_LIBRARY SQLiteCpp REQUIRED)
 find_library(YAML_LIBRARY yaml REQUIRED)
 find_package(GTest QUIET)

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# Install what is missing from Debian's packages. Needs root (or sudo) only if something is.
+# Install what is missing from Debian's packages. Needs root (or sudo) only if something is. GCC, CMake and Node.js must be
+# on the PATH, because Debian 12 and 13 have older releases than etcdlab needs.
 #
 #   scenarios/setup.sh                  what building and running etcdlab needs
 #   scenarios/setup.sh --emulation      also what `etcdlab emulate` builds with and runs
@@ -18,6 +19,7 @@ set -euo pipefail
 
 build=(
     g++ cmake ninja-build        # the tools
+    libc6-dev binutils           # what any build of GCC needs from the system
     libns3-dev ns3               # ns-3; its CMake files name a program of the second package
     libgsl-dev libxml2-dev libsqlite3-dev # ns-3's libraries do not link without, and do not depend on them
     libboost-dev nlohmann-json3-dev
@@ -30,10 +32,10 @@ build=(
     esbuild                      # joins the scripts of pages and reports
     gnuplot-nox poppler-utils    # draw figures for print
 )
+declare -A oldest=([g++]=16 [cmake]=4.4 [node]=26) # of the tools that are not taken from Debian
 packages=()
 check=no
 need() { packages+=("$@"); }
-need_npm() { command -v npm >/dev/null || need npm; } # other builds of Node.js contain it
 add() {
     local option
     for option in "$@"; do
@@ -50,21 +52,21 @@ add() {
                 need emscripten cmake ninja-build bzip2 git libboost-dev nlohmann-json3-dev lib{fmt,fast-float}-dev esbuild zopfli ;;
             --tests)
                 add --{quick-tests,default-tests,emulation,wheel,image-tests,integration,browser,mutants,slurm,kubernetes,fuzz,ns3-module} ;;
-            --quick-tests) need "${build[@]}" libgtest-dev python3 nodejs ;; # Node.js runs the web app's modules
+            --quick-tests) need "${build[@]}" libgtest-dev python3 node ;;   # Node.js runs the web app's modules
             --default-tests) need python3-pandas python3-matplotlib ;;       # for the Python package and the manual's examples
-            --linters) need "${build[@]}" libgtest-dev git clang-format clang-tidy shellcheck flake8 mypy mkdocs && need_npm ;;
+            --linters) need "${build[@]}" libgtest-dev git clang-format clang-tidy-22 shellcheck flake8 mypy mkdocs node ;;
             --integration) # tshark reads packets, and Valgrind counts instructions
                 need prometheus tshark valgrind zsh fish ;;
             --browser) # layout tests need Arial's widths, which Liberation has; npm fetches axe, which checks accessibility
-                need chromium chromium-driver python3-selenium fonts-liberation && need_npm ;;
+                need chromium chromium-driver python3-selenium fonts-liberation node ;;
             --firefox) need firefox-esr python3-selenium ;;
             --mutants) need patch ;;
             --notebook) need git python3-{venv,pip,setuptools,wheel,pandas,matplotlib,nbclient,ipykernel} ;;
             --image-tests) need skopeo jq && add --image ;;
             --slurm) need slurm-wlm munge ;;
             --kubernetes) need iproute2 ;;
-            --fuzz) need "${build[@]}" clang libclang-rt-dev ;;
-            --ns3-module) need clang bzip2 python3 ;;                        # unpack ns-3's source, and drive its build
+            --fuzz) need "${build[@]}" clang-22 libclang-rt-22-dev ;;
+            --ns3-module) need bzip2 python3 ;;                              # unpack ns-3's source, and drive its build
             --check) check=yes ;;
             --help) exec sed -n '3,/^set /s/^# \{0,1\}//p' "$0" ;;
             *)
@@ -105,9 +107,22 @@ apt() {
         { cat "$log" >&2; echo "apt-get $1 failed (see above)" >&2; exit 1; }
 }
 
+# require TOOL: refuses one that is missing or too old
+require() {
+    local version
+    version=$("$1" --version 2>/dev/null | head -n 1 | grep -oE '[0-9]+(\.[0-9]+)+' | tail -n 1 || true)
+    printf '%s\n' "${oldest[$1]}" "${version:-0}" | sort --version-sort --check=quiet && return
+    echo "etcdlab needs $1 ${oldest[$1]} or newer on the PATH, and found ${version:-none}. See docs/getting-started/installation.md" >&2
+    exit 2
+}
+
 install() {
     local missing=() sudo=() package status
     for package in "$@"; do
+        if [[ ${oldest[$package]:-} ]]; then
+            require "$package"
+            continue
+        fi
         status=$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null || true)
         [[ $status == installed || " ${missing[*]} " == *" $package "* ]] || missing+=("$package")
     done

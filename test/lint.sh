@@ -8,7 +8,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 exempt=9272b0d # released as 0.4.0
-linted=3a462b4 # .ci/run has passed on it. Move it forward with each release
+linted=ba1a07d # .ci/run has passed on it. Move it forward from time to time
 [[ $* != --help ]] || exec sed -n '3,/^set /s/^# \{0,1\}//p' test/lint.sh
 [[ $* =~ ^(--all|--fix)?$ ]] || { echo "expected nothing, --all or --fix; found: $*" >&2; exit 2; }
 [[ ! -e .git ]] || scenarios/setup.sh --linters # git is one of them
@@ -72,8 +72,9 @@ if ((${#cpp[@]} > 0)); then
     done
     files=$(IFS='|'; echo "${cpp[*]//./\\.}")
     echo "Running clang-tidy on ${#cpp[@]} files, which takes about half a minute for each folder"
-    check xargs --no-run-if-empty -P "$(nproc)" -I {} clang-tidy --quiet "${analyzer[@]}" --header-filter="/($files)$" {} -- \
-        -std=c++20 -fno-caret-diagnostics -I. -Ihelper -DETCDLAB_{VERSION,SOURCE_DIR,PROGRAM}='"text"' -DNS3_{LOG,ASSERT}_ENABLE \
+    check xargs --no-run-if-empty -P "$(nproc)" -I {} clang-tidy-22 --quiet "${analyzer[@]}" --header-filter="/($files)$" {} -- \
+        --gcc-install-dir="$(dirname "$(c++ -print-libgcc-file-name)")" \
+        -std=c++23 -fno-caret-diagnostics -I. -Ihelper -DETCDLAB_{VERSION,SOURCE_DIR,PROGRAM}='"text"' -DNS3_{LOG,ASSERT}_ENABLE \
         < <(find "$work" -maxdepth 1 -name '*.cc')
 fi
 echo "Linted: ${#cpp[@]} C++, ${#shell[@]} shell, ${#python[@]} Python, ${#web[@]} for the web"

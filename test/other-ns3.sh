@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
-# The default tests with the ns-3, the compiler and the libraries of another Debian release. Its root directory and the build stay
+# The default tests with the ns-3 and the libraries of another Debian release. Its root directory and the build stay
 # below build/, and are brought up to date. Needs root or sudo, for debootstrap and chroot.
 #
 #   test/other-ns3.sh [RELEASE]     [sid, which is Debian unstable and has the newest ns-3]

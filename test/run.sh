@@ -113,8 +113,7 @@ part_asan+ubsan() { # the whole product and nearly all tests under the sanitizer
 }
 part_ns3-module() { # etcdlab in contrib/ of an ns-3 tree
     setup --ns3-module
-    # Clang takes half as long as GCC where nothing is optimised. Debug information would add a sixth.
-    check Ns3Module env CC=clang CXX=clang++ 'CCC_OVERRIDE_OPTIONS=#x-g' test/ns3-module.sh
+    check Ns3Module test/ns3-module.sh
 }
 part_other-debian() { # the README's two commands, the portable archive and pip, in a clean root of the other Debian release
     preset=release

@@ -37,4 +37,5 @@ jobs:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # the linters compare with released commits
+      - uses: ./.github/actions/tools
       - run: ${{ matrix.script }}

@@ -23,6 +23,7 @@ jobs:
           apt-get install -y --no-install-recommends git ca-certificates
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
+      - uses: ./.github/actions/tools
       - run: helper/packaging/release.sh "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@v6
         with:

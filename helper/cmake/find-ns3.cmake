@@ -7,9 +7,6 @@ find_package(ns3 REQUIRED GLOBAL)
 if(ns3_VERSION VERSION_LESS 3.37)
     message(FATAL_ERROR "etcdlab needs ns-3 3.37 or newer, and this is ${ns3_VERSION} (${ns3_DIR})")
 endif()
-if(ns3_VERSION VERSION_GREATER_EQUAL 3.46)
-    set(CMAKE_CXX_STANDARD 23) # its headers are C++23
-endif()
 
 get_property(ns3_targets DIRECTORY PROPERTY IMPORTED_TARGETS)
 list(FILTER ns3_targets INCLUDE REGEX "^ns3::")

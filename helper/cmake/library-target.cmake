@@ -23,7 +23,7 @@ function(etcdlab_library_target library headers definitions shipped)
                           nlohmann_json::nlohmann_json fmt::fmt ${UTF8PROC_LIBRARY})
     target_include_directories(etcdlab-whole SYSTEM INTERFACE ${headers})
     target_compile_definitions(etcdlab-whole INTERFACE NS3_LOG_ENABLE NS3_ASSERT_ENABLE ${definitions})
-    target_compile_features(etcdlab-whole INTERFACE cxx_std_$<IF:$<VERSION_LESS:${ns3_VERSION},3.46>,20,23>)
+    target_compile_features(etcdlab-whole INTERFACE cxx_std_23)
 
     get_target_property(directories ns3::core INTERFACE_INCLUDE_DIRECTORIES)
     find_path(ETCDLAB_NS3_INCLUDE ns3/singleton.h HINTS ${directories} REQUIRED)

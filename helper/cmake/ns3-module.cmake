@@ -11,12 +11,9 @@ if(NOT (Boost_FOUND AND nlohmann_json_FOUND AND fmt_FOUND AND UTF8PROC_LIBRARY))
 endif()
 get_target_property(FMT_LIBRARY fmt::fmt LOCATION) # ns-3 repeats a module's libraries where this target is unknown
 
-if(CMAKE_CXX_STANDARD LESS 20) # until ns-3 3.40
-    set(CMAKE_CXX_STANDARD 20)
-endif()
+set(CMAKE_CXX_STANDARD 23) # ns-3 has an older one until 3.45
 set(CMAKE_UNITY_BUILD ON)
-add_compile_options(-Wno-restrict -Wno-subobject-linkage # as in CMakeLists.txt
-                    -Wno-unknown-warning-option)         # Clang knows neither
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>) # as in CMakeLists.txt
 add_compile_definitions(ETCDLAB_NS3_MODULE ETCDLAB_VERSION="${ETCDLAB_VERSION}" ETCDLAB_SOURCE_DIR="${CMAKE_CURRENT_SOURCE_DIR}"
                         BOOST_MATH_PROMOTE_DOUBLE_POLICY=false)
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
 # Run a command in a root directory of another release of Debian. It is made in build/RELEASE if it is not there, and stays. Needs
-# root, or sudo.
+# root, or sudo. The root sees /opt and /usr/local of this machine, for the tools that are newer than Debian's.
 #
 #   helper/packaging/in-debian.sh RELEASE COMMAND [ARGUMENT...]    begins in this clone, which is at the same place there
 set -euo pipefail
@@ -35,11 +35,16 @@ fi
 # It reaches the mirror as this machine does, which may be through a proxy or a snapshot.
 cp -L /etc/resolv.conf /etc/hosts "$root/etc/"
 apt-config dump 2>/dev/null | grep -iE '^Acquire::(https?::Proxy|Check-)' >"$root/etc/apt/apt.conf.d/50host" || true
+cp -L /etc/ld.so.conf.d/*.conf "$root/etc/ld.so.conf.d/" # for the libraries of that GCC
 mkdir -p "$root$PWD"
 # What is mounted there goes with the command.
 # shellcheck disable=SC2016 # the inner shell expands
 exec unshare --mount --propagation private bash -euc '
     mount -t proc proc "$0/proc"
     mount --rbind /dev "$0/dev"
+    mount --bind --read-only /opt "$0/opt"
+    mount --bind --read-only /usr/local "$0/usr/local"
     mount --bind . "$0$PWD"
-    exec chroot "$0" env -i -C "$PWD" DEBIAN_FRONTEND=noninteractive HOME=/root PATH=/usr/sbin:/usr/bin:/sbin:/bin "$@"' "$root" "${@:2}"
+    chroot "$0" ldconfig
+    exec chroot "$0" env -i -C "$PWD" DEBIAN_FRONTEND=noninteractive HOME=/root \
+        PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "$@"' "$root" "${@:2}"

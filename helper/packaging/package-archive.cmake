@@ -97,11 +97,22 @@ foreach(library ${libraries})
         set(name etcdlab)
     endif()
     file(COPY_FILE ${library} ${root}/lib/${name})
+    if(name MATCHES "^lib(stdc[+][+]|gcc_s|atomic)[.]") # The compiler need not be Debian's.
+        execute_process(COMMAND strip --strip-unneeded ${root}/lib/${name} COMMAND_ERROR_IS_FATAL ANY)
+        list(REMOVE_ITEM libraries ${library})
+        string(APPEND runtime " ${name}")
+    endif()
 endforeach()
 execute_process(COMMAND git rev-parse HEAD WORKING_DIRECTORY ${CMAKE_CURRENT_LIST_DIR} OUTPUT_VARIABLE commit ERROR_QUIET)
 add_notices("The source of etcdlab itself is its repository, here as of commit ${commit}
-The libraries in lib/ are Debian's. Below is what their packages say of them, and where the source is. The licenses that they name
-are in common-licenses/, beside this file." ${libraries})
+The libraries in lib/ are Debian's, apart from GCC's. Below is what their packages say of them, and where the source is. The licenses
+that they name are in common-licenses/, beside this file.
+
+==== GCC ${CPACK_ETCDLAB_GCC_VERSION}, source: https://gcc.gnu.org/releases.html
+Included files:${runtime}
+
+Copyright Free Software Foundation, Inc. Licensed under the GNU General Public License, version 3 (/usr/share/common-licenses/GPL-3),
+with the GCC Runtime Library Exception, version 3.1 (https://www.gnu.org/licenses/gcc-exception-3.1.html)." ${libraries})
 
 set(pages)
 if(EXISTS ${documents}/manual/index.html)

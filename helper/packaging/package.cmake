@@ -53,6 +53,7 @@ set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "bash-completion, gnuplot-nox, poppler-utils
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "prometheus, etcd-server, etcd-client, haproxy, openssl")
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS ${CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS})
 set(CPACK_PACKAGE_FILE_NAME ${PROJECT_NAME}-${PROJECT_VERSION}-linux-${CMAKE_SYSTEM_PROCESSOR}) # the archive's
+set(CPACK_ETCDLAB_GCC_VERSION ${CMAKE_CXX_COMPILER_VERSION})
 set(CPACK_PRE_BUILD_SCRIPTS ${PROJECT_SOURCE_DIR}/helper/packaging/package-archive.cmake)
 set(CPACK_EXTERNAL_ENABLE_STAGING ON) # for the wheel and the image
 include(CPack)

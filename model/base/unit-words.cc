@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/base/unit-words.h"
 
-#include "model/base/contains.h"
-
 #include <algorithm>
 #include <cctype>
 
@@ -174,7 +172,7 @@ std::optional<double>
 ShareUnitOf(std::string_view word)
 {
     const auto lower = AsciiLower(word);
-    if (Contains({"%", "percent", "pct"}, lower))
+    if (lower == "%" || lower == "percent" || lower == "pct")
     {
         return 0.01;
     }

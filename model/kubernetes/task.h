@@ -105,9 +105,6 @@ class TaskPromise<void> : public TaskPromiseBase
 /**
  * A coroutine. It runs when it is awaited or given to Tasks. Destroying it cancels it; answers to
  * its requests are then ignored.
- *
- * Arguments in an awaited expression must have names or be plain calls: GCC 12 destroys temporaries
- * made by braces there twice (its bugs 98056 and 104031).
  */
 template <class T>
 class [[nodiscard]] Task

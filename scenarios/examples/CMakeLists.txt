@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # The examples as a project of their own, with an installed etcdlab (docs/developers/ns3-module.md).
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(etcdlab-examples CXX)
 find_package(etcdlab REQUIRED)
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-only
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(CMAKE_BUILD_TYPE Release CACHE STRING "")
 project(my-etcdlab CXX)
 find_package(etcdlab REQUIRED)

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Quantities: exact, strict, and the same after writing and reading.
 
-// GCC 12 takes parts of std::regex for uninitialised when sanitizers are on.
-#pragma GCC diagnostic ignored "-Wmaybe-uninitialized"
-
 #include "model/base/units.h"
 #include "test/thrown.h"
 

@@ -16,7 +16,7 @@ targets=(scenario yaml setting profile plan sweep-plan rtt-matrix reference repl
 declare -A files=([profile]=$source/scenarios/profiles [plan]=$source/scenarios/plans [reference]=$source/scenarios/reference
     [scraped-page]=$source/test/system/real-pages)
 
-[[ -f $build/build.ninja ]] || cmake -G Ninja -S "$here" -B "$build" -DCMAKE_CXX_COMPILER=clang++ >&2
+[[ -f $build/build.ninja ]] || cmake -G Ninja -S "$here" -B "$build" -DCMAKE_CXX_COMPILER=clang++-22 >&2
 cmake --build "$build" >&2
 each=$(((seconds + ${#targets[@]} - 1) / ${#targets[@]}))
 for target in "${targets[@]}"; do

@@ -7,7 +7,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 tar -xzf "$1" -C "$work"
 cd "$work"
-compile() { "${CXX:-c++}" -std=c++20 -I"$source" -I"$source/helper" -DNS3_{LOG,ASSERT}_ENABLE "$@" -lSQLiteCpp -lsqlite3 -lfmt -lutf8proc -lyaml; }
+compile() { "${CXX:-c++}" -std=c++23 -I"$source" -I"$source/helper" -DNS3_{LOG,ASSERT}_ENABLE "$@" -lSQLiteCpp -lsqlite3 -lfmt -lutf8proc -lyaml; }
 
 find cpp/{model,helper,analysis} -name '*.cc' -printf '#include "%p"\n' >shown.cc
 IFS=: read -ra commands <<<"$2"

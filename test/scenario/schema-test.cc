@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The JSON Schema and the reader say the same.
 
-// GCC 12 takes parts of std::regex for uninitialised when sanitizers are on.
-#pragma GCC diagnostic ignored "-Wmaybe-uninitialized"
-
 #include "helper/scenario/read-profile.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/schema/scenario-reference.h"

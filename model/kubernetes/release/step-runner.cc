@@ -127,7 +127,7 @@ StepRunner::AllOf(std::shared_ptr<Join> join)
     }
 }
 
-// ---- steps. What is awaited has a name, because of the bug of GCC 12 that Task describes.
+// ---- steps
 
 Task<>
 StepRunner::Run(const std::vector<StepConfig>& steps, bool parallel, const ObjectConfig* current)
