@@ -29,7 +29,8 @@ set(ETCDLAB_STUDIES_FOLDERS
     analysis/report analysis/report/advice analysis/report/compare analysis/report/import analysis/report/review
     analysis/report/run analysis/report/sweep
     analysis/study/batch analysis/study/advise analysis/study/capacity analysis/study/change analysis/study/compare analysis/study/lab
-    analysis/study/leaders analysis/study/metrics analysis/study/review analysis/study/swarm analysis/study/sweep analysis/study/trust)
+    analysis/study/leaders analysis/study/metrics analysis/study/review analysis/study/swarm analysis/study/sweep
+    analysis/study/topology analysis/study/trust)
 set(ETCDLAB_ANALYSIS_FOLDERS analysis/study/simulator analysis/real/emulate analysis/app/server)
 
 include(${CMAKE_CURRENT_LIST_DIR}/helper/cmake/unity-build.cmake)

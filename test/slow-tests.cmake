@@ -8,7 +8,7 @@ set(ETCDLAB_SLOW_TESTS
     # Statistics over many runs.
     *LeaderLossTrials.AreDistributed* *ElectionRtt.IsToldByThePage* *ElectionThreshold.* WatchLinks.ForetellsFalseElections*
     Crash.NothingAcknowledgedIsLostWhenAllMembersDieAtOnce Program.AdviseFindsTimers Program.FitFindsDelaysAndProxyCost
-    SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy*
+    SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy* TopologySweep.TheProxyStopsPaying*
     # Further seeds and inputs of tests that run with their first ones by default.
     *RandomWorlds.*/1 *RandomWorlds.*/2 *RandomWorlds.*/3 *RandomWorlds.*/4 *RandomWorlds.*/5 *RandomWorlds.*/6 *RandomWorlds.*/7
     *RoughWorlds.*/0 *RoughWorlds.*/1 *RoughWorlds.*/3 Further/RandomNetworks.*

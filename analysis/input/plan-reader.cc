@@ -2,6 +2,7 @@
 #include "analysis/input/plan-reader.h"
 
 #include "helper/scenario/layers.h"
+#include "helper/scenario/shipped.h"
 
 #include <algorithm>
 
@@ -133,6 +134,17 @@ PlanReader::ScenarioFile(const std::string& key) const
 {
     Text(key); // fails if it is no text
     return m_document.FileAt(Below(m_pointer, key), "scenario");
+}
+
+std::filesystem::path
+PlanReader::FileNamed(const std::string& name, const std::string& kind) const
+try
+{
+    return FileCalled(name, kind, std::filesystem::path(m_document.FileOf("")).parent_path());
+}
+catch (const InputError& error)
+{
+    Fail("", error.what());
 }
 
 double

@@ -31,6 +31,8 @@ class PlanReader
     std::string Text(const std::string& key) const;
     /// The file that a text names: a path from the plan's directory, or a shipped scenario.
     std::filesystem::path ScenarioFile(const std::string& key) const;
+    /// The same for any name in the plan. @param kind see FileCalled
+    std::filesystem::path FileNamed(const std::string& name, const std::string& kind) const;
     double Number(const std::string& key) const;
     bool Truth(const std::string& key) const;
     /// A whole number from `least` to `most`.

@@ -21,31 +21,8 @@ constexpr std::array<const char*, 7> COLOURS = {
 /// With seven colours, 35 lines differ in colour or dash, and neighbours in both.
 constexpr std::size_t DASHES = 5;
 constexpr std::size_t MARKS = 7;
-
-/// "links_api_e1_rtt_ms" as "links api e1 rtt" and " (ms)".
-std::pair<std::string, std::string>
-NameAndUnit(const SweepPlot& figure, std::string column)
-{
-    if (const auto known = figure.labels.find(column); known != figure.labels.end())
-    {
-        const auto& [label, unit] = known->second;
-        return {label,
-                unit.empty() ? "" : fmt::format(" ({}{})", unit.starts_with('/') ? "1" : "", unit)};
-    }
-    static const std::array<std::pair<std::string, std::string>, 5> UNITS = {
-        {{"_per_s", "1/s"}, {"_bytes", "bytes"}, {"_bps", "bit/s"}, {"_ms", "ms"}, {"_s", "s"}}};
-    std::string unit;
-    for (const auto& [ending, name] : UNITS)
-    {
-        if (unit.empty() && column.ends_with(ending))
-        {
-            unit = " (" + name + ")";
-            column.resize(column.size() - ending.size());
-        }
-    }
-    std::replace(column.begin(), column.end(), '_', ' ');
-    return {column, unit};
-}
+/// The tags of gnuplot's labels: 1 has the caveats, and 2 the title.
+constexpr int FIRST_MAP_LABEL = 3;
 
 std::string
 YLabel(const SweepPlot& figure, const std::string& metric)
@@ -55,10 +32,19 @@ YLabel(const SweepPlot& figure, const std::string& metric)
     {
         return choice.yLabel.empty() ? "CDF" : choice.yLabel;
     }
-    const auto [name, unit] = NameAndUnit(figure, metric);
-    return !choice.baseline
-               ? name + unit
-               : name + ",\n" + figure.comparison + (choice.baseline->isRatio ? "" : unit);
+    return choice.heatMap.empty() ? figure.ValueLabel(metric, ",\n")
+                                  : figure.AxisLabel(choice.heatMap);
+}
+
+std::string
+XLabel(const SweepPlot& figure)
+{
+    const auto& choice = figure.choice;
+    if (!choice.xLabel.empty())
+    {
+        return choice.xLabel;
+    }
+    return choice.cdf.empty() ? figure.AxisLabel(choice.x) : figure.ValueLabel(choice.x, ", ");
 }
 
 /// The value at which a variant equals the baseline.
@@ -129,6 +115,10 @@ PlotClauses(const SweepPlot& figure,
                            titled,
                            of({4, 5, 6}));
     }
+    if (!figure.hasMarks)
+    {
+        return fmt::format("{}{} with lines lw 1.5 dt {} {}", data, of({10, 4}), dash + 1, titled);
+    }
     return fmt::format("{0}{1} with {2}points dt {3} pt {4} ps 0.4 {5}, \\\n     {0}{6}errorbars "
                        "ps 0 lc rgb '{7}' notitle",
                        data,
@@ -194,13 +184,17 @@ PanelRanges(const SweepPlot& figure, const std::string& panel, const std::string
     const auto& choice = figure.choice;
     const bool hasBars = !figure.words.empty();
     std::vector<double> xs;
-    std::vector<double> ys(choice.baseline ? 1 : 0,
-                           NoEffect(choice.baseline.value_or(PlotBaseline())));
+    std::vector<double> ys;
+    const bool comparesOnX = choice.baseline && !choice.cdf.empty();
+    if (choice.baseline)
+    {
+        (comparesOnX ? xs : ys).push_back(NoEffect(*choice.baseline));
+    }
     for (const auto& row : figure.rows)
     {
         if (row.metric == metric && (!choice.ownScales || row.panel == panel))
         {
-            const double x = hasBars ? 1 : std::stod(row.x);
+            const double x = hasBars ? 1 : std::stod(row.x) * figure.xScale;
             xs.insert(xs.end(), {x - row.xHalfWidth, x, x + row.xHalfWidth});
             ys.insert(ys.end(), {row.low, row.mean, row.high});
             ys.insert(
@@ -208,7 +202,7 @@ PanelRanges(const SweepPlot& figure, const std::string& panel, const std::string
         }
     }
     const bool isShared = !choice.ownScales && figure.panels.size() > 1;
-    const auto x = isShared || choice.logX ? AxisRange("x", xs, choice.logX) : "";
+    const auto x = isShared || choice.logX || comparesOnX ? AxisRange("x", xs, choice.logX) : "";
     return (hasBars ? fmt::format("set xrange [0.5:{}.5]\n", figure.words.size()) : x) +
            (isShared || choice.logY || hasBars ? AxisRange("y", ys, choice.logY) : "");
 }
@@ -218,10 +212,14 @@ std::string
 ParameterTics(const SweepPlot& figure)
 {
     const auto& choice = figure.choice;
+    if (!figure.maps.empty())
+    {
+        return "";
+    }
     std::set<double> xs;
     for (const auto& row : figure.rows)
     {
-        xs.insert(figure.words.empty() ? std::stod(row.x) : 0);
+        xs.insert(figure.words.empty() ? std::stod(row.x) * figure.xScale : 0);
     }
     if (xs.size() < 2 || choice.logX || !choice.along.empty() || !choice.cdf.empty())
     {
@@ -236,6 +234,100 @@ ParameterTics(const SweepPlot& figure)
                         : "");
 }
 
+std::string
+MapTics(const char* axis, const std::vector<std::string>& labels)
+{
+    const auto tic = [&labels](std::size_t i) {
+        return fmt::format("{} {}", GnuplotTicLabel(labels[i]), i);
+    };
+    return fmt::format("set {0}range [-0.5:{1}.5]\nset {0}tics ({2})\n",
+                       axis,
+                       labels.size() - 1,
+                       Join(LabelledCells(labels.size()), ", ", tic));
+}
+
+/// What all heat maps of a figure share. The colour of a ratio is that of its logarithm.
+std::string
+MapSettings(const SweepPlot& figure, const std::string& colourBox)
+{
+    const auto scale = figure.Colours();
+    const bool isRatio = scale.kind == ColourScale::Kind::RATIO;
+    const auto shade = [isRatio](double value) { return isRatio ? std::log(value) : value; };
+    int number = 0;
+    const auto colour = [&number](const std::string& each) {
+        return fmt::format("{} '{}'", number++, each);
+    };
+    const auto tic = [&](double value) {
+        return fmt::format("'{}' {:.9g}", scale.TickText(value), shade(value));
+    };
+    const auto& map = figure.maps.begin()->second;
+    return fmt::format("unset grid\nset border 15 front\nset tics out\nset cbtics scale 0\n"
+                       "set style textbox opaque noborder margins 1, 1\n"
+                       "set palette defined ({})\nset cbrange [{:.9g}:{:.9g}]\nset cbtics ({})\n"
+                       "set cblabel {}\nset colorbox user {}\nshade(value) = {}\n{}{}",
+                       Join(scale.Colours(), ", ", colour),
+                       shade(scale.least),
+                       shade(scale.most),
+                       Join(scale.Ticks(), ", ", tic),
+                       GnuplotString(figure.ValueLabel(figure.rows.front().metric, ",\n")),
+                       colourBox,
+                       isRatio ? "log(value > 1e-9 ? value : 1e-9)" : "value",
+                       MapTics("x", map.columns),
+                       MapTics("y", map.rows));
+}
+
+std::string
+MapPlot(const SweepPlot& figure, const std::string& panel, const std::string& file)
+{
+    const auto& map = figure.maps.at(panel);
+    std::string text;
+    for (const auto& [x1, y1, x2, y2] : map.breakEven)
+    {
+        text += fmt::format(
+            "set arrow from {:.4f},{:.4f} to {:.4f},{:.4f} nohead front lw 2\n", x1, y1, x2, y2);
+    }
+    int tag = FIRST_MAP_LABEL;
+    for (const auto& [x, y, label] : map.labels)
+    {
+        text += fmt::format("set label {} {} at {:.4f},{:.4f} center front boxed\n",
+                            tag++,
+                            GnuplotString(label),
+                            x,
+                            y);
+    }
+    return text + fmt::format("plot {0} skip 1 using (of({1}, 10)):(of({1}, 12)):(0.5):(0.5):"
+                              "(shade(column(4))) with boxxyerror linecolor palette fill solid "
+                              "border notitle\nunset colorbox\n",
+                              GnuplotFile(file),
+                              SeriesOf(panel, ""));
+}
+
+std::string
+LinesPlot(const SweepPlot& figure, const std::string& panel, const std::string& file)
+{
+    const auto& choice = figure.choice;
+    std::string text =
+        PanelRanges(figure, panel, std::ranges::find(figure.rows, panel, &PlotRow::panel)->metric);
+    const bool isCdf = !choice.cdf.empty();
+    text += isCdf && !choice.logY ? "set yrange [0:1.02]\n" : "";
+    if (choice.baseline && isCdf)
+    {
+        text += fmt::format("set arrow from {0}, graph 0 to {0}, graph 1 nohead lc rgb '#888888'\n",
+                            NoEffect(*choice.baseline));
+    }
+    text += "plot";
+    for (std::size_t i = 0; i < figure.lines.size(); ++i)
+    {
+        text += (i == 0 ? " " : ", \\\n     ") + PlotClauses(figure, panel, i, file);
+    }
+    if (choice.baseline && !isCdf)
+    {
+        text += fmt::format(", \\\n     {} with lines lc rgb '#888888' notitle",
+                            NoEffect(*choice.baseline));
+    }
+    return text + "\n";
+}
+
 /// The figure's measures, in millimetres.
 struct Layout
 {
@@ -248,6 +340,10 @@ struct Layout
     double height = 0;
     double top = 0;    //!< above the panels: their titles and the caveats
     double bottom = 0; //!< below the panels: their axis and the key
+    double left = 0;   //!< their axis
+    double right = 0;  //!< the colours of heat maps
+    std::string title; //!< in lines that fit
+    double titleHeight = 0;
 
     explicit Layout(const SweepPlot& figure)
     {
@@ -269,10 +365,22 @@ struct Layout
             figure.lines.size());
         const auto keyRows = (figure.lines.size() + keyColumns - 1) / keyColumns;
         const bool keyless = figure.lines.size() == 1;
-        top = 4 + static_cast<double>(figure.caveats.size()) * KEY_LINE;
+        title = Wrapped(figure.title, static_cast<std::size_t>((width - 2) / LETTER));
+        titleHeight =
+            title.empty() ? 0 : static_cast<double>(std::ranges::count(title, '\n') + 1) * KEY_LINE;
+        top = 4 + titleHeight + static_cast<double>(figure.caveats.size()) * KEY_LINE;
+        left = figure.choice.baseline && figure.choice.cdf.empty() ? 14 : 11;
+        right = 4;
+        for (const auto& [panel, map] : figure.maps)
+        {
+            const auto widest = ScreenWidth(std::ranges::max(map.rows, {}, ScreenWidth));
+            left = 8 + LETTER * static_cast<double>(widest);
+            right = 19;
+        }
         bottom = 9 + (keyless ? 0 : static_cast<double>(keyRows) * KEY_LINE);
-        height = figure.choice.height > 0 ? figure.choice.height
-                                          : PANEL_HEIGHT * static_cast<double>(rows) + bottom;
+        height = figure.choice.height > 0
+                     ? figure.choice.height
+                     : PANEL_HEIGHT * static_cast<double>(rows) + bottom + titleHeight;
     }
 };
 
@@ -303,20 +411,35 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
         choice.logY ? "set logscale y\n" : "",
         // A margin would extend the axis of a measured value below zero, and a logarithmic one by decades.
         choice.along.empty() && choice.cdf.empty() && !choice.logX && !choice.logY &&
-                figure.words.empty()
+                figure.words.empty() && figure.maps.empty() && figure.hasMarks
             ? "graph 0.03, graph 0.03, graph 0.05, graph 0"
             : "0, 0, 0, 0");
-    const auto [xName, xUnit] = NameAndUnit(figure, choice.x);
-    text +=
-        "set xlabel " + GnuplotString(choice.xLabel.empty() ? xName + xUnit : choice.xLabel) + "\n";
+    text += "set xlabel " + GnuplotString(XLabel(figure)) + "\n";
+    if (!layout.title.empty())
+    {
+        text += fmt::format("set label 2 {} at screen 0.01, screen {}\n",
+                            GnuplotString(layout.title),
+                            share(layout.height - Layout::KEY_LINE * 0.6, layout.height));
+    }
     if (!figure.caveats.empty())
     {
-        text += fmt::format("set label 1 {} at screen 0.01, screen {} textcolor '{}'\n",
-                            GnuplotString(Join(figure.caveats, "\n")),
-                            share(layout.height - Layout::KEY_LINE / 2, layout.height),
-                            COLOURS[1]);
+        text += fmt::format(
+            "set label 1 {} at screen 0.01, screen {} textcolor '{}'\n",
+            GnuplotString(Join(figure.caveats, "\n")),
+            share(layout.height - layout.titleHeight - Layout::KEY_LINE / 2, layout.height),
+            COLOURS[1]);
     }
     text += ParameterTics(figure);
+    if (!figure.maps.empty())
+    {
+        text += MapSettings(
+            figure,
+            fmt::format("origin {},{} size {},{}",
+                        share(choice.width - layout.right + 2, choice.width),
+                        share(layout.bottom, layout.height),
+                        share(2.5, choice.width),
+                        share(layout.height - layout.top - layout.bottom, layout.height)));
+    }
     if (!figure.words.empty())
     {
         int place = 0;
@@ -336,11 +459,11 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
         "samplen 2.5\n{}",
         layout.rows,
         layout.columns,
-        share(choice.baseline ? 14 : 11, choice.width),
-        share(choice.width - 4, choice.width),
+        share(layout.left, choice.width),
+        share(choice.width - layout.right, choice.width),
         share(layout.bottom, layout.height),
         share(layout.height - layout.top, layout.height),
-        share(choice.baseline ? 15 : 12, choice.width),
+        share(layout.left + 1, choice.width),
         share(13, layout.height),
         layout.keyColumns,
         figure.lines.size() == 1 ? "unset key\n" : "");
@@ -349,20 +472,9 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
         text += panel.empty() ? "" : "set title " + GnuplotString(panel) + " offset 0,-0.7\n";
         const auto& metric = std::ranges::find(figure.rows, panel, &PlotRow::panel)->metric;
         text += "set ylabel " + GnuplotString(YLabel(figure, metric)) + "\n";
-        text += PanelRanges(figure, panel, metric);
-        text += choice.cdf.empty() || choice.logY ? "" : "set yrange [0:1.02]\n";
-        text += "plot";
-        for (std::size_t i = 0; i < figure.lines.size(); ++i)
-        {
-            text += (i == 0 ? " " : ", \\\n     ") +
-                    PlotClauses(figure, panel, i, data.empty() ? name + ".csv" : data);
-        }
-        if (choice.baseline)
-        {
-            text += fmt::format(", \\\n     {} with lines lc rgb '#888888' notitle",
-                                NoEffect(*choice.baseline));
-        }
-        text += "\nunset key\nunset label 1\n";
+        const auto file = data.empty() ? name + ".csv" : data;
+        text += figure.maps.empty() ? LinesPlot(figure, panel, file) : MapPlot(figure, panel, file);
+        text += "unset key\nunset label\nunset arrow\n";
     }
     return text + "unset multiplot\n";
 }

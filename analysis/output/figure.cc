@@ -103,8 +103,12 @@ LabelsIn(const std::string& script)
     std::istringstream lines(script);
     for (std::string line; std::getline(lines, line);)
     {
-        for (const char* start :
-             {"set xlabel", "set ylabel", "set label 1 ", "set title", "set xtics ("})
+        for (const char* start : {"set xlabel",
+                                  "set ylabel",
+                                  "set label 1 ",
+                                  "set label 2 ",
+                                  "set title",
+                                  "set xtics ("})
         {
             labels += line.starts_with(start) ? line : "";
         }

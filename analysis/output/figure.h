@@ -2,6 +2,8 @@
 // Figures for print: their data, the script for gnuplot, and the files that it draws.
 #pragma once
 
+#include "analysis/output/heat-map.h"
+
 #include <nlohmann/json.hpp>
 
 #include <cstdint>
@@ -16,6 +18,10 @@ namespace etcdlab::output
 {
 
 inline constexpr std::size_t MOST_PLOT_LINES = 35; //!< So many differ in colour or dash.
+
+/// The usual widths of a journal's column and page.
+inline constexpr double COLUMN_WIDTH_MM = 85;
+inline constexpr double PAGE_WIDTH_MM = 175;
 
 /// The value of a parameter with which its other values are compared.
 struct PlotBaseline
@@ -42,7 +48,8 @@ struct PlotChoice
     /// If x is a metric, the parameter that each line follows; empty: the number with the most values.
     std::string along = {};
     std::optional<PlotBaseline> baseline = {};
-    std::string cdf = {}; //!< A metric, or "latency": draw its distribution instead of means.
+    std::string cdf = {};     //!< A metric, or "latency": draw its distribution instead of means.
+    std::string heatMap = {}; //!< The parameter on the y axis of a heat map; empty: another figure.
 };
 
 /// A point of a line, with the 95 % interval of its mean over the runs. In a CDF, `mean` is the
@@ -62,6 +69,16 @@ struct PlotRow
     double xHalfWidth = 0;                  //!< Of the interval of a metric on the x axis.
     nlohmann::ordered_json parameters = {}; //!< The values that select the row, by column.
     std::vector<std::string> factors = {};  //!< The parts of `line`.
+    std::string y = {};                     //!< In a heat map, the value on the y axis.
+    std::size_t level = 0;                  //!< And its place there, from 0.
+
+    void SetValue(double estimate, double least, double most, std::size_t count)
+    {
+        mean = estimate;
+        low = least;
+        high = most;
+        runs = count;
+    }
 };
 
 struct SweepPlot
@@ -78,13 +95,27 @@ struct SweepPlot
     std::vector<std::string> caveats = {};  //!< Short ones that are printed in the figure.
     /// Labels and units by column. Other columns are labelled with their names.
     std::map<std::string, std::pair<std::string, std::string>> labels = {};
+    double xScale = 1;                        //!< Turns a row's x into the unit of the axis.
+    bool hasMarks = true;                     //!< Whether the points of a line get marks.
+    std::string title = {};                   //!< States the result; may be empty.
+    std::map<std::string, HeatMap> maps = {}; //!< By panel, if it is a heat map.
+
+    /// "Mean write latency (ms)"
+    std::string AxisLabel(const std::string& column) const;
+
+    /// The same for a metric, or for its comparison with a baseline.
+    std::string ValueLabel(const std::string& metric, const std::string& separator) const;
+
+    /// The one that all its heat maps share.
+    ColourScale Colours() const;
 };
 
 /// The number by which a script finds the rows of a line in a panel. It stays when a sweep grows.
 std::string SeriesOf(const std::string& panel, const std::string& line);
 
 /// The rows as CSV for the script: panel, line, x, mean, low, high, runs, requests, series, place
-/// along the axis, and x_low and x_high if x is a metric. A CDF has cdf instead of mean.
+/// along the axis, and x_low and x_high if x is a metric, or y and level in a heat map. A CDF has cdf
+/// instead of mean.
 std::string PlotCsv(const SweepPlot& figure);
 
 /// The rows as a table for other programs, with a key for each parameter. A missing or unbounded

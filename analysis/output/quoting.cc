@@ -7,6 +7,7 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include <algorithm>
+#include <map>
 
 namespace etcdlab::output
 {
@@ -29,6 +30,29 @@ OctalEscape(char c)
 }
 
 } // namespace
+
+std::string
+LatexText(const std::string& text)
+{
+    // LaTeX's default font encoding has other glyphs at the places of <, > and |. A bracket or a star
+    // at the start of a row would belong to the line break before it.
+    static const std::map<char, std::string> COMMANDS = {{'\\', "\\textbackslash{}"},
+                                                         {'~', "\\textasciitilde{}"},
+                                                         {'^', "\\textasciicircum{}"},
+                                                         {'<', "\\textless{}"},
+                                                         {'>', "\\textgreater{}"},
+                                                         {'|', "\\textbar{}"},
+                                                         {'[', "{[}"},
+                                                         {'*', "{*}"}};
+    std::string escaped;
+    for (const char c : text)
+    {
+        escaped += std::string_view("#$%&_{}").find(c) != std::string_view::npos ? "\\" : "";
+        escaped +=
+            COMMANDS.contains(c) ? COMMANDS.at(c) : std::string(1, IsControlCharacter(c) ? ' ' : c);
+    }
+    return escaped;
+}
 
 std::string
 GnuplotString(const std::string& text)

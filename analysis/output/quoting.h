@@ -21,6 +21,9 @@ std::string GnuplotFile(const std::string& name);
 /// characters become spaces, double quotes become single ones, and leading spaces are dropped.
 std::string GnuplotField(std::string text);
 
+/// Text that stands for itself in LaTeX. Control characters become spaces.
+std::string LatexText(const std::string& text);
+
 /// The value of an option in an `#SBATCH` line. Control characters become underscores, because a
 /// line break would end the line.
 std::string SbatchValue(const std::string& text);

@@ -10,7 +10,7 @@
 namespace etcdlab::report
 {
 
-/// The capacity and its bottleneck, then the latency-throughput curve as a chart and a table.
+/// The limit and its bottleneck, then the values that were tried as a chart and a table.
 /// @param assumptions the text after "Assumed: "
 Document CapacityDocument(const study::Capacity& capacity, const std::string& assumptions);
 

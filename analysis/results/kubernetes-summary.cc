@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/kubernetes-summary.h"
 
+#include "analysis/results/numbers/statistics.h"
 #include "analysis/results/numbers/text.h"
 #include "analysis/results/summary-visitor.h"
 
@@ -9,6 +10,40 @@
 
 namespace etcdlab
 {
+
+namespace
+{
+
+/// A refusal such as 404 or 409 is an answer. A call fails if the server did not handle it.
+std::optional<double>
+P99OfApiWrites(const std::vector<kube::ApiRequest>& calls)
+{
+    constexpr int TOO_MANY_REQUESTS = 429;
+    constexpr int FIRST_SERVER_ERROR = 500;
+    std::vector<Duration> latencies;
+    std::uint64_t failed = 0;
+    for (const auto& call : calls)
+    {
+        if (call.verb == "GET" || call.verb == "LIST")
+        {
+            continue;
+        }
+        if (call.status == 0 || call.status == TOO_MANY_REQUESTS ||
+            call.status >= FIRST_SERVER_ERROR)
+        {
+            ++failed;
+            continue;
+        }
+        latencies.push_back(call.end - call.start);
+    }
+    if (latencies.empty() && failed == 0)
+    {
+        return std::nullopt;
+    }
+    return SixDecimals(MakeStatisticsWithFailures(std::move(latencies), failed, {}).p99);
+}
+
+} // namespace
 
 RequestRecord
 RecordOf(const kube::EtcdRequest& request, const std::string& client)
@@ -68,6 +103,7 @@ MakeKubernetesSummary(const KubernetesResult& result)
     summary.availability = MakeAvailability(result);
     summary.connections = result.connections;
     summary.watches = result.watches;
+    summary.apiWriteP99 = result.probed ? std::nullopt : P99OfApiWrites(result.api);
     for (std::size_t phase = 0; !result.pods.empty() && phase < kube::DISPLAY_PHASES.size();
          ++phase)
     {
@@ -149,6 +185,10 @@ Describe(SummaryVisitor& v, KubernetesSummary& k)
         k.connections,
         &std::pair<std::string, std::uint64_t>::first);
     v.Field({"watches", "", "etcd watches of the API servers at the end of the run"}, k.watches);
+    v.Field({"api_write_p99_ms",
+             "ms",
+             "p99 latency of the API calls that write, as their clients see it; only without faults"},
+            k.apiWriteP99);
     v.Named("releases", {"<release>"}, k.releases, &kube::ReleaseResult::release);
     v.Map("etcd_requests",
           {"<component>", "", "the etcd requests that this component caused"},

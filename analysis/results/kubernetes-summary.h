@@ -38,6 +38,8 @@ struct KubernetesSummary
     std::map<std::string, std::uint64_t> pods; //!< at the end, by phase; only phases with any
     std::vector<kube::LostLock> lostLocks = {};
     std::optional<Availability> availability = {}; //!< Older results have none.
+    /// In ms, of the API calls that write, in a run without faults. It may be FAILED_LATENCY.
+    std::optional<double> apiWriteP99 = {};
     bool operator==(const KubernetesSummary&) const = default;
 };
 

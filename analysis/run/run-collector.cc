@@ -273,7 +273,7 @@ RunCollector::RunCollector(World& world, Options options)
             m_router = std::make_shared<LoadRouter>(world, *m_timelines);
         }
     }
-    if (scenario.workload.rate > 0 && !scenario.kubernetes)
+    if (scenario.workload.rate > 0 || scenario.kubernetes)
     {
         m_utilization.emplace(world);
     }

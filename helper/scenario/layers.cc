@@ -220,6 +220,49 @@ ParseSetting(const std::string& value, const std::string& label)
     return document;
 }
 
+/// Set a key of an object in a list, such as {faults, 0, for}. Lists are not merged, so it changes the
+/// document directly. @param depth of the index in the keys
+void
+SetInList(Document& document,
+          const std::vector<std::string>& keys,
+          std::size_t depth,
+          Document setting)
+{
+    const auto& label = setting.PlaceOf("").where;
+    json* at = &document.value;
+    std::string pointer;
+    for (std::size_t i = 0; i < depth; ++i)
+    {
+        at = &at->at(keys[i]);
+        pointer = Below(pointer, keys[i]);
+    }
+    std::size_t index = 0;
+    while (index < at->size() && std::to_string(index) != keys[depth])
+    {
+        ++index;
+    }
+    const bool hasObjects = std::ranges::all_of(*at, &json::is_object);
+    if (!hasObjects || keys.size() != depth + 2)
+    {
+        throw InputError(label, pointer, "is a list: set it as a whole, as in [\"a\",\"b\"]");
+    }
+    if (index == at->size())
+    {
+        throw InputError(label,
+                         pointer,
+                         Mismatch("the number of one of its " + std::to_string(at->size()) +
+                                      " elements, counted from 0",
+                                  Quoted(keys[depth])));
+    }
+    (*at)[index][keys.back()] = std::move(setting.value);
+    pointer = Below(Below(pointer, keys[depth]), keys.back());
+    ForgetBelow(document, pointer);
+    for (auto& [below, place] : setting.places)
+    {
+        document.places[pointer + below] = std::move(place);
+    }
+}
+
 /// The visitor for Describe that lists a struct's keys.
 struct KeyList
 {
@@ -477,7 +520,11 @@ ApplySetting(Document& document, const std::string& path, const std::string& val
         }
         if (target && target->is_array())
         {
-            over.Fail(pointer, "is a list: set it as a whole, as in [\"a\",\"b\"]");
+            SetInList(document,
+                      keys,
+                      static_cast<std::size_t>(&key - keys.data()),
+                      ParseSetting(value, label));
+            return;
         }
         target =
             target && target->is_object() && target->contains(key) ? &target->at(key) : nullptr;

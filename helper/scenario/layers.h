@@ -38,7 +38,8 @@ bool SetsBelow(const std::string& setting, const std::vector<std::string>& keys)
  * @param path see SettingKeys
  * @param value as JSON if it is a number, true, false, null, a quoted text, an object or a list;
  *        else a text
- * @throws InputError if the path is empty or leads into a list, or an object or list does not parse
+ * @throws InputError if the path is empty, or leads into a list but not to a key of one of its
+ *         objects, or if an object or list does not parse
  */
 void ApplySetting(Document& document, const std::string& path, const std::string& value);
 

@@ -1,16 +1,21 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Fuzzers of what reads text, a project of its own: libFuzzer needs Clang, and a part of the pure sources is all it takes.
 #
-#   cmake -G Ninja -S test/fuzz -B build/fuzz -DCMAKE_CXX_COMPILER=clang++
-cmake_minimum_required(VERSION 3.25)
+#   cmake -G Ninja -S test/fuzz -B build/fuzz -DCMAKE_CXX_COMPILER=clang++-22
+cmake_minimum_required(VERSION 4.4)
 project(etcdlab-fuzz LANGUAGES CXX)
 
 if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    message(FATAL_ERROR "libFuzzer comes with Clang: give -DCMAKE_CXX_COMPILER=clang++")
+    message(FATAL_ERROR "libFuzzer comes with Clang: give -DCMAKE_CXX_COMPILER=clang++-22")
 endif()
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+# Clang uses the standard library of the GCC that builds the product.
+execute_process(COMMAND g++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
+cmake_path(GET libgcc PARENT_PATH gcc)
+string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${gcc}")
 set(root ${CMAKE_CURRENT_SOURCE_DIR}/../..)
 
 find_package(Boost 1.74 REQUIRED CONFIG)
@@ -33,8 +38,9 @@ foreach(file
         model/monitoring/exposition/metric-page model/monitoring/exposition/scrape
         model/storage/disk-profile model/storage/sync-times model/storage/wal model/etcd/store/retention
         analysis/closed-form/closed-form analysis/study/trust/fit analysis/closed-form/message-sizes
-        analysis/study/swarm/random-world analysis/study/advise/placements analysis/study/advise/choose-sites
+        analysis/study/swarm/random-world analysis/study/topology/placements analysis/study/topology/choose-sites
         analysis/study/sweep/axes analysis/study/sweep/columns analysis/study/sweep/expression analysis/study/sweep/formula
+        analysis/study/topology/site-layouts analysis/study/sweep/topology-axes analysis/study/sweep/input-files analysis/study/batch/shorthand
         analysis/study/sweep/plan analysis/study/sweep/plan-value analysis/study/sweep/points analysis/study/metrics/metric-table
         model/etcd/cpu/cpu-costs)
     list(APPEND sources ${root}/${file}.cc)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Matrices of round-trip times: a matrix or InputError; and whatever was read makes scenarios that can be read.
-#include "analysis/study/advise/placements.h"
+#include "analysis/study/topology/placements.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <cstdint>

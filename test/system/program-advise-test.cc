@@ -83,7 +83,7 @@ INSTANTIATE_TEST_SUITE_P(Tables,
                              return name;
                          });
 
-// Of 51 regions, three have 51 · 50 · 49 / 6 placements. The best by the formula of analysis/study/advise/choose-sites.h, calculated
+// Of 51 regions, three have 51 · 50 · 49 / 6 placements. The best by the formula of analysis/study/topology/choose-sites.h, calculated
 // for each of them, takes 9.72 ms, and the second 9.78 ms.
 TEST_F(Program, AdviseChoosesAmongAllRegionsOfACloud)
 {

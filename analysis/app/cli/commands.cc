@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/stored/own-program.h"
+#include "analysis/study/sweep/typed-range.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
@@ -207,6 +208,29 @@ AddObjectiveOption(CLI::App& command, std::vector<std::string>& objectives)
         objectives,
         "Exit with 5 unless a scenario meets this, such as 'survive site-loss' or 'outage_ms<=5s'")
         ->type_name("OBJECTIVE");
+}
+
+void
+AddCompareOption(CLI::App& command, std::string& parameter)
+{
+    command
+        .add_option("--compare",
+                    parameter,
+                    "Compare this parameter's values with a baseline, at each combination of the "
+                    "other parameters [its first value]")
+        ->type_name("KEY[=BASELINE]");
+}
+
+CLI::Option*
+AddVaryOption(CLI::App& command, std::vector<std::string>& vary)
+{
+    return AddRepeatable(command,
+                         "--vary",
+                         vary,
+                         "Run each scenario with each of these values. FROM..TO is a range of 10 "
+                         "values; add :5 for five, and :log for equal ratios")
+        ->type_name("KEY=V1,V2")
+        ->transform(study::WithRangesListed);
 }
 
 void

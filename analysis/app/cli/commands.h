@@ -123,6 +123,10 @@ void AddJsonOption(CLI::App& command, bool& json);
 void AddDetailsOption(CLI::App& command, bool& details);
 void AddObjectiveOption(CLI::App& command, std::vector<std::string>& objectives);
 void AddByOption(CLI::App& command, std::string& metric);
+void AddCompareOption(CLI::App& command, std::string& parameter);
+
+/// Add the option --vary, whose ranges become lists of values.
+CLI::Option* AddVaryOption(CLI::App& command, std::vector<std::string>& vary);
 
 /// Add the option --proxy-restart, which commands that compare clients have.
 void AddProxyRestartOption(CLI::App& command, Duration& restart);

@@ -167,8 +167,7 @@ AddCompareCommand(CLI::App& app)
         ->type_name("SCENARIO")
         ->required()
         ->expected(1, 100);
-    AddRepeatable(*command, "--vary", options->vary, "Run each scenario with each of these values")
-        ->type_name("KEY=V1,V2");
+    AddVaryOption(*command, options->vary);
     AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
     auto* out = AddOutputOption(

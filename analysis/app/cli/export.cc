@@ -5,12 +5,17 @@
 #include "analysis/output/openmetrics-clock.h"
 #include "analysis/real/emulate/real-proxies.h"
 #include "analysis/report/sweep/sweep-headline.h"
+#include "analysis/report/sweep/sweep-latex.h"
 #include "analysis/results/files/result-tables.h"
 #include "analysis/results/numbers/text.h"
 #include "analysis/results/summary.h"
 #include "analysis/stored/saved-scenario.h"
 #include "analysis/study/sweep/store.h"
+#include "analysis/study/sweep/stored-sweep.h"
+#include "analysis/study/sweep/sweep-plot.h"
 #include "analysis/study/sweep/sweep-tables.h"
+#include "analysis/study/sweep/sweep.h"
+#include "analysis/yaml/short-scenario.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/monitoring/exposition/host-port.h"
 
@@ -95,6 +100,40 @@ StoredText(const std::string& file, const std::string& key)
     return text + (text.ends_with('\n') ? "" : "\n");
 }
 
+std::string
+ScenarioOfPoint(const std::string& file, std::size_t point)
+{
+    const auto plan = study::StoredPlan(study::OpenSweep(file));
+    if (!plan || point >= plan->points.size())
+    {
+        throw InputError(
+            "--point",
+            plan ? fmt::format("expected 0 to {}, found {}", plan->points.size() - 1, point)
+                 : "this version cannot read the plan in " + file);
+    }
+    return ShortScenario(study::Sweep{*plan, StoredText(file, "base")}.ScenarioOf({point, 0}));
+}
+
+struct LatexOptions
+{
+    report::LatexChoice choice;
+    std::string compare;
+};
+
+void
+ExportLatex(const std::string& file, const LatexOptions& options)
+{
+    auto sweep = study::WithColumnsFor(study::InWrittenOrder(study::ReadReportedSweep(file)),
+                                       {.metrics = options.choice.metrics});
+    sweep.compare = options.compare.empty() ? sweep.compare : options.compare;
+    std::cout << report::SweepLatex(sweep, options.choice);
+    std::ranges::for_each(report::SweepCaveats(sweep), PrintWarning);
+    for (const auto& [code, message] : report::WarningsOfRuns(sweep, options.choice.metrics))
+    {
+        PrintWarning(fmt::format("{} [{}]", message, code));
+    }
+}
+
 nlohmann::ordered_json
 SweepStatus(const study::ReportedSweep& sweep)
 {
@@ -162,7 +201,7 @@ AddExportCommand(CLI::App& app)
     auto* command =
         AddCommand(app,
                    {"export",
-                    "Print a sweep as CSV, metrics for Prometheus, or a configuration for HAProxy",
+                    "Print a sweep as CSV or LaTeX, or files for Prometheus and HAProxy",
                     {{"", "etcdlab export csv results/lan.db > runs.csv"},
                      {"", "etcdlab export haproxy optimised > haproxy.cfg"}}});
     command->require_subcommand(1);
@@ -183,9 +222,32 @@ AddExportCommand(CLI::App& app)
     addOfSweep("plan", "Print the plan of a sweep, as it was written")->callback([file] {
         std::cout << StoredText(*file, "plan");
     });
-    addOfSweep("scenario", "Print the scenario that a sweep varies")->callback([file] {
-        std::cout << StoredText(*file, "base");
-    });
+    auto point = std::make_shared<std::optional<std::size_t>>();
+    addOfSweep("scenario", "Print the scenario that a sweep varies, or that of one of its points")
+        ->callback([file, point] {
+            std::cout << (*point ? ScenarioOfPoint(*file, **point) : StoredText(*file, "base"));
+        })
+        ->add_option("--point", *point, "The number of a point, as in the column `point`")
+        ->type_name("N");
+    auto table = std::make_shared<LatexOptions>();
+    auto* latex = addOfSweep("latex", "Print a sweep's means and intervals as a LaTeX table")
+                      ->callback([file, table] { ExportLatex(*file, *table); });
+    latex
+        ->add_option("--y",
+                     table->choice.metrics,
+                     "Columns or names from `etcdlab list metrics` [all columns]")
+        ->type_name("COLUMN,...")
+        ->delimiter(',')
+        ->allow_extra_args(false);
+    latex
+        ->add_option(
+            "--rows",
+            table->choice.rows,
+            "A row for each combination of these columns [all but the sampled and generated ones]")
+        ->type_name("COLUMN,...")
+        ->delimiter(',')
+        ->allow_extra_args(false);
+    AddCompareOption(*latex, table->compare);
 
     auto options = std::make_shared<PrometheusOptions>();
     auto* prometheus = AddCommand(

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// etcdlab plot: draws a sweep's results for print.
+// etcdlab plot: draws the results of a sweep or of runs for print.
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/cli/print-first.h"
 #include "analysis/output/figure.h"
 #include "analysis/output/text.h"
+#include "analysis/report/run/run-plots.h"
 #include "analysis/report/sweep/sweep-headline.h"
 #include "analysis/report/sweep/sweep-verdict.h"
 #include "analysis/study/sweep/plot-axes.h"
@@ -26,8 +27,9 @@ namespace fs = std::filesystem;
 
 struct PlotOptions
 {
-    std::string sweep;
-    std::string out; //!< without ending; empty: beside the sweep
+    std::vector<std::string> results;
+    std::string out; //!< without ending; empty: beside the results
+    std::optional<std::string> title;
     output::PlotChoice choice = {.width = 0};
     std::vector<std::string> only;
     std::string ratioTo;
@@ -67,12 +69,44 @@ ChoiceOf(const PlotOptions& options)
     return choice;
 }
 
-void
-Plot(const PlotOptions& options)
+/// A figure, and what is printed before its files.
+struct ExplainedFigure
 {
-    const auto choice = ChoiceOf(options);
-    const auto sweep = study::WithColumnsFor(
-        study::InWrittenOrder(study::ReadReportedSweep(options.sweep)), choice);
+    output::SweepPlot figure;
+    output::Document text = {};
+    nlohmann::ordered_json warnings = nlohmann::ordered_json::array();
+};
+
+output::Document
+TextOfFigure(const study::ReportedSweep& shown,
+             const output::PlotChoice& asked,
+             const output::SweepPlot& figure,
+             const std::optional<study::SweepComparison>& comparison)
+{
+    if (comparison && !comparison->variants.empty() && !comparison->free.empty())
+    {
+        return {.headline = report::SweepVerdict(*comparison),
+                .parts = report::VerdictTables(*comparison)};
+    }
+    const auto& drawn = figure.choice.metrics;
+    if (!asked.metrics.empty() || drawn.size() != 1 || shown.metrics.size() < 2)
+    {
+        return {};
+    }
+    auto others = shown.metrics;
+    std::erase(others, drawn.front());
+    return {
+        .parts = {output::TextPart(fmt::format("The figure shows only {}. --y can also show {}.",
+                                               drawn.front(),
+                                               SpokenList(others)))}};
+}
+
+ExplainedFigure
+PlotOfSweep(const study::ReportedSweep& stored,
+            const output::PlotChoice& choice,
+            const study::KeptRequests& requests)
+{
+    const auto sweep = study::WithColumnsFor(study::InWrittenOrder(stored), choice);
     std::vector<std::string> warnings;
     const auto warn = [&warnings](const std::string& text) {
         if (!text.empty())
@@ -83,10 +117,13 @@ Plot(const PlotOptions& options)
     warn(report::UnfinishedCaveat(sweep)); // also if there is nothing to draw
     const auto shown = study::SelectPoints(sweep, choice);
     std::ranges::for_each(report::FailureCaveats(shown), warn);
-    const auto database = study::OpenSweep(options.sweep);
-    const auto figure = study::MakePlot(sweep, choice, [&](std::size_t point, const auto& take) {
-        study::ReadKeptRequests(database, point, take);
-    });
+    const auto comparison =
+        choice.baseline ? std::optional(study::ComparisonOfPlot(shown, choice)) : std::nullopt;
+    auto figure = study::MakePlot(sweep, choice, requests, comparison ? &*comparison : nullptr);
+    if (comparison && !(figure.choice.cdf.empty() && figure.choice.heatMap.empty()))
+    {
+        figure.title = report::VerdictTitle(*comparison);
+    }
     std::ranges::for_each(figure.warnings, warn);
     auto columns = figure.choice.metrics;
     columns.push_back(figure.choice.x);
@@ -95,36 +132,74 @@ Plot(const PlotOptions& options)
     {
         PrintWarning(fmt::format("{} [{}]", message, code));
     }
+    return {figure,
+            TextOfFigure(shown, choice, figure, comparison),
+            report::SweepWarningsJson(warnings, ofRuns)};
+}
+
+ExplainedFigure
+PlotOfRuns(const std::vector<std::string>& results, const output::PlotChoice& choice)
+{
+    std::vector<report::ReportedRun> runs;
+    std::ranges::transform(results, std::back_inserter(runs), report::ReadReportedRun);
+    runs = report::JoinReplications(runs);
+    const bool isOfPoints = choice.baseline || !choice.cdf.empty() || !choice.heatMap.empty();
+    if (choice.x == report::TIME_AXIS && (isOfPoints || !choice.only.empty()))
+    {
+        throw InputError("--x time",
+                         "shows each run by itself, so it cannot compare or select them");
+    }
+    if (choice.x == report::TIME_AXIS || (runs.size() == 1 && choice.x.empty() && !isOfPoints))
+    {
+        return {report::PlotOverTime(runs, choice)};
+    }
+    return PlotOfSweep(report::SweepOfRuns(runs), choice, [&runs](auto point, const auto& take) {
+        take(runs[point].requests);
+    });
+}
+
+ExplainedFigure
+PlotOfResults(const PlotOptions& options)
+{
+    const auto choice = ChoiceOf(options);
+    const auto& first = options.results.front();
+    if (options.results.size() > 1 || fs::is_directory(first))
+    {
+        return PlotOfRuns(options.results, choice);
+    }
+    const auto database = study::OpenSweep(first);
+    return PlotOfSweep(study::ReadReportedSweep(first), choice, [&](auto point, const auto& take) {
+        study::ReadKeptRequests(database, point, take);
+    });
+}
+
+fs::path
+StemOfFigure(const PlotOptions& options)
+{
+    fs::path first = options.results.front();
+    if (!options.out.empty() || !fs::is_directory(first))
+    {
+        return (options.out.empty() ? first : fs::path(options.out)).replace_extension();
+    }
+    return options.results.size() == 1 ? first / "figure"
+                                       : (first / "../comparison").lexically_normal();
+}
+
+void
+Plot(const PlotOptions& options)
+{
+    auto [figure, text, warnings] = PlotOfResults(options);
+    figure.title = options.title.value_or(figure.title);
     if (options.json)
     {
-        PrintJson({{"rows", output::PlotTable(figure)},
-                   {"warnings", report::SweepWarningsJson(warnings, ofRuns)}});
+        PrintJson({{"rows", output::PlotTable(figure)}, {"warnings", warnings}});
         return;
     }
-    const auto stem =
-        fs::path(options.out.empty() ? options.sweep : options.out).replace_extension();
-    const auto drawn = output::DrawPlot(figure, stem);
+    const auto drawn = output::DrawPlot(figure, StemOfFigure(options));
     std::cerr << drawn.warnings;
-    if (const auto verdict =
-            choice.baseline ? report::SweepVerdict(
-                                  shown, study::FindParameter(shown, choice.baseline->parameter))
-                            : std::nullopt)
+    if (!text.parts.empty())
     {
-        Print({.headline = *verdict,
-               .parts = {output::TextPart(
-                   fmt::format("That verdict covers all primary metrics. The figure and the lines "
-                               "below cover only {}; --y chooses another metric.",
-                               SpokenList(figure.choice.metrics)))}});
-    }
-    else if (choice.metrics.empty() && figure.choice.metrics.size() == 1 &&
-             shown.metrics.size() > 1)
-    {
-        auto others = shown.metrics;
-        std::erase(others, figure.choice.metrics.front());
-        Print({.parts = {
-                   output::TextPart(fmt::format("The figure shows only {}. --y can also show {}.",
-                                                figure.choice.metrics.front(),
-                                                SpokenList(others)))}});
+        Print(text);
     }
     std::cout << output::Wrapped(figure.summary, StyleOf(STDOUT_FILENO).width)
               << (figure.summary.empty() ? "" : "\n\n") << drawn.files;
@@ -139,28 +214,32 @@ AddPlotCommand(CLI::App& app)
     auto* command =
         AddCommand(app,
                    {"plot",
-                    "Draw a sweep's results as a figure for print",
+                    "Draw results as a figure for print",
                     {{"", "etcdlab sweep leader-or-proxy"},
                      {"", "etcdlab plot results/leader-or-proxy.db --panels leader"},
                      {"How many times as long a write takes without the proxy",
-                      "etcdlab plot results/leader-or-proxy.db --ratio-to 'route=leader proxy'"}},
+                      "etcdlab plot results/leader-or-proxy.db --ratio-to 'route=leader proxy'"},
+                     {"A run's latency and throughput over time", "etcdlab plot results/cluster"}},
                     "Each combination of the other parameters is a line, and error bars are 95 % "
                     "confidence intervals over the replications. It writes a PDF and an SVG, the "
                     "data as CSV, and the gnuplot script."});
     auto& choice = options->choice;
-    command->add_option("sweep", options->sweep, "The results of a sweep")
+    command
+        ->add_option(
+            "results", options->results, "The results of a sweep, or the directories of runs")
         ->type_name("FILE")
         ->required();
     AddOutputOption(*command,
                     "-o,--out",
                     options->out,
-                    "The figure's path without an extension [that of the sweep]",
+                    "The figure's path without an extension [beside the results]",
                     "FILE");
     AddForceOption(*command);
     auto* x = command
                   ->add_option("--x",
                                choice.x,
-                               "The parameter or metric on the x axis [the numeric parameter with "
+                               "The parameter or metric on the x axis, or `time` for runs [the "
+                               "numeric parameter with "
                                "the most values]")
                   ->type_name("COLUMN");
     auto* y =
@@ -182,23 +261,25 @@ AddPlotCommand(CLI::App& app)
                          options->ratioTo,
                          "Divide the results of the parameter's other values by those of this one")
             ->type_name("COLUMN=VALUE");
-    auto* difference =
-        command
-            ->add_option("--difference-from",
-                         options->differenceFrom,
-                         "Subtract the results of this value from those of the parameter's others")
-            ->type_name("COLUMN=VALUE")
-            ->excludes(ratio);
+    command
+        ->add_option("--difference-from",
+                     options->differenceFrom,
+                     "Subtract the results of this value from those of the parameter's others")
+        ->type_name("COLUMN=VALUE")
+        ->excludes(ratio);
+    auto* cdf = command
+                    ->add_option("--cdf",
+                                 choice.cdf,
+                                 "Draw the distribution of a metric or of its ratio, or that of "
+                                 "the requests' latency")
+                    ->type_name("METRIC|latency")
+                    ->excludes(x)
+                    ->excludes(y);
     command
         ->add_option(
-            "--cdf",
-            choice.cdf,
-            "Draw the distribution of a metric over the runs, or that of the requests' latency")
-        ->type_name("METRIC|latency")
-        ->excludes(x)
-        ->excludes(y)
-        ->excludes(ratio)
-        ->excludes(difference);
+            "--heat-map", choice.heatMap, "Draw a heat map with this parameter on the y axis")
+        ->type_name("COLUMN")
+        ->excludes(cdf);
     command
         ->add_option("--panels",
                      choice.panels,
@@ -211,6 +292,8 @@ AddPlotCommand(CLI::App& app)
         ->type_name("COLUMN=VALUE");
     Choices(command->add_option("--log", options->log, "The axes with a logarithmic scale"),
             {"x", "y", "xy"});
+    command->add_option(
+        "--title", options->title, "The title [the result of a comparison's CDF or heat map]");
     command->add_option(
         "--x-label", choice.xLabel, "The label of the x axis [from the column's name]");
     command->add_option(

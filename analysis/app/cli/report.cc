@@ -16,6 +16,7 @@
 #include "analysis/study/simulator/run-logged.h"
 #include "analysis/study/sweep/store.h"
 #include "analysis/study/trust/observe.h"
+#include "helper/scenario/document.h"
 #include "model/base/json-text.h"
 
 #include <algorithm>
@@ -35,6 +36,7 @@ struct ReportOptions
     std::vector<std::string> results;
     std::string file = "report.html";
     std::string ladder;
+    std::string compare;
 };
 
 /// Results do not contain messages, so the run is repeated.
@@ -143,9 +145,21 @@ ReportOfReview(const fs::path& result)
 }
 
 output::Document
+ReportOfSweep(const fs::path& file, const std::string& compare)
+{
+    auto sweep = study::ReadReportedSweep(file);
+    sweep.compare = compare.empty() ? sweep.compare : compare;
+    return report::SweepReport(sweep, report::PathForOthers(file).string());
+}
+
+output::Document
 ReportOf(const ReportOptions& options)
 {
     const auto& files = options.results;
+    if (!options.compare.empty() && !IsSweep(files.front()))
+    {
+        throw InputError("--compare", Mismatch("the results of a sweep", Quoted(files.front())));
+    }
     const auto other = std::find_if(files.begin(), files.end(), [](const auto& file) {
         return IsSweep(file) || IsReview(file) || file.ends_with(".measured.json");
     });
@@ -173,8 +187,7 @@ ReportOf(const ReportOptions& options)
         return ReportOfReview(*other);
     }
     return IsSweep(*other)
-               ? report::SweepReport(study::ReadReportedSweep(*other),
-                                     report::PathForOthers(*other).string())
+               ? ReportOfSweep(*other, options.compare)
                : report::MeasuredReport(study::SimulateMeasured(*other, study::Ns3Simulator()));
 }
 
@@ -236,6 +249,7 @@ AddReportCommand(CLI::App& app)
             "--ladder", options->ladder, "Add a sequence diagram of this request of each run")
         ->type_name("first|slowest|N")
         ->check(study::CheckRequest);
+    AddCompareOption(*command, options->compare);
     command->callback([options] { WriteReport(*options); });
 }
 

@@ -15,6 +15,7 @@
 #include "analysis/study/sweep/sibling-runs.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "analysis/study/sweep/sweep.h"
+#include "analysis/study/sweep/timed-sample.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <cstdlib>
@@ -59,8 +60,9 @@ Left(const study::SweepSchedule& schedule)
 
 /// Time a run with packets once more without them.
 void
-TimeOtherTransport(study::Sweep sweep, study::RunKey run, report::SweepEstimate& estimate)
+TimeOtherTransport(study::Sweep sweep, const study::RunRow& timed, report::SweepEstimate& estimate)
 {
+    const auto run = timed.key;
     if (sweep.ScenarioOf(run).FirstTransport() == "message")
     {
         return;
@@ -74,7 +76,7 @@ TimeOtherTransport(study::Sweep sweep, study::RunKey run, report::SweepEstimate&
         row.status == study::RunStatus::OK)
     {
         estimate.otherTransport = other;
-        estimate.otherSecondsEach = row.wall;
+        estimate.otherSecondsEach = estimate.secondsEach * row.wall / timed.wall;
     }
 }
 
@@ -164,7 +166,7 @@ AddSweepOptions(CLI::App& command, SweepCommandOptions& options)
                      options.setAside,
                      "Continue although the scenario changed or points were removed. The old runs "
                      "stay in the file");
-    command.add_flag("--dry-run", options.dryRun, "Time one run, and estimate the whole sweep");
+    command.add_flag("--dry-run", options.dryRun, "Time a few runs, and estimate the whole sweep");
 }
 
 FinishedSweep
@@ -228,21 +230,12 @@ PrintDryRun(const SweepCommandOptions& options, const study::Sweep& sweep)
     {
         estimate.points += ShardOf(options).Has(point) ? 1 : 0;
     }
-    // Time a point in the middle, because the first and the last are often extreme.
     PrepareRuns();
-    const study::RunKey timed{sweep.plan.points.size() / 2, 0};
-    const auto row = study::RunOnce(sweep, timed, study::SimulationOfRuns(study::Ns3Simulator()));
-    if (row.status != study::RunStatus::OK)
-    {
-        throw RunError(
-            fmt::format("the run that was timed did not succeed: {}: {}\nTo repeat it: {}",
-                        NameOf(row.status),
-                        row.message,
-                        row.command));
-    }
+    const auto [secondsEach, row] =
+        study::TimeSample(sweep, study::SimulationOfRuns(study::Ns3Simulator()));
     estimate.fewest = Left(least);
     estimate.most = std::max(Left(most), estimate.fewest);
-    estimate.secondsEach = row.wall;
+    estimate.secondsEach = secondsEach;
     estimate.jobs = options.jobs;
     estimate.bytesEach =
         120 + row.command.size() + 12 * (sweep.plan.parameters.size() + sweep.plan.metrics.size());
@@ -250,7 +243,7 @@ PrintDryRun(const SweepCommandOptions& options, const study::Sweep& sweep)
     {
         estimate.bytesEach += content.size();
     }
-    TimeOtherTransport(sweep, timed, estimate);
+    TimeOtherTransport(sweep, row, estimate);
     Print({.parts = {report::EstimatePart(estimate)}});
 }
 

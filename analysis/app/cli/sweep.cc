@@ -9,10 +9,11 @@
 #include "analysis/output/text.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/report/sweep/sweep-headline.h"
+#include "analysis/report/sweep/sweep-json.h"
 #include "analysis/report/sweep/sweep-table.h"
+#include "analysis/report/sweep/sweep-verdict.h"
 #include "analysis/run/run-scenario.h"
 #include "analysis/study/batch/batch.h"
-#include "analysis/study/compare/comparison.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "analysis/study/sweep/merge.h"
 #include "analysis/study/sweep/same-model.h"
@@ -29,7 +30,7 @@ namespace
 {
 
 constexpr std::string_view SWEEP_PLAN_FORMAT =
-    R"(A plan is a YAML or JSON file. It can also sample at random, derive settings and choose metrics:
+    R"(A plan is a YAML or JSON file. It can also generate topologies, sample, derive settings and choose metrics:
 
   scenario: lan
   settings: {member.disk: nvme}
@@ -41,52 +42,76 @@ constexpr std::string_view SWEEP_PLAN_FORMAT =
   replications: 3
 )";
 
-/// With `vary`, the argument is a scenario instead of a plan.
-struct SweepOrVaryOptions : SweepCommandOptions
+struct SweepOrVaryOptions : SweepCommandOptions, study::SweepArguments
 {
-    std::vector<std::string> vary;
-    std::vector<std::string> settings;
-    study::Shorthand shorthand;
-    std::uint64_t replications = 0; //!< 0 if the user leaves it open.
-    std::vector<std::string> keep;
     std::string by;
     bool details = false;
+    bool json = false;
 };
 
-study::Sweep
-SweepOf(const SweepOrVaryOptions& options)
+void
+PrintSweep(const SweepOrVaryOptions& options, const FinishedSweep& finished)
 {
-    if (options.vary.empty())
+    const auto& plan = finished.sweep.plan;
+    auto reported = study::ReadReportedSweep(finished.file);
+    reported.compare = plan.compare; // The file may be read-only.
+    const auto by = options.by.empty() ? std::nullopt
+                                       : std::optional(study::EnsureColumn(reported, options.by));
+    const auto written = study::InWrittenOrder(reported);
+    const auto comparison = study::PlannedComparison(written, by);
+    const auto headline = report::SweepHeadline(reported, by, comparison);
+    if (options.json)
     {
-        return study::ReadSweep(options.plan);
+        auto json = report::SweepJson(reported, headline, comparison);
+        json["file"] = finished.file;
+        PrintJson(json);
+        return;
     }
-    const auto variants = study::VariantsOf(
-        study::ReaderOf(options.plan), options.settings, options.shorthand, options.vary);
-    auto sweep = study::VariedSweep(
-        options.plan, variants, std::max<std::uint64_t>(1, options.replications), options.keep);
-    // A run has many requests, but only one sample of each failover.
-    for (std::size_t point = 0; options.replications == 0 && point < sweep.plan.points.size();
-         ++point)
+    const bool showsColumns = options.IsPlan() || options.details;
+    auto document = showsColumns
+                        ? report::SweepTable(plan, finished.rows, comparison && !options.details)
+                        : report::VariedSweepTable(plan,
+                                                   finished.rows,
+                                                   reported,
+                                                   by ? study::ColumnMetric(reported, *by)
+                                                      : study::DecidingMetric());
+    document.headline = headline;
+    document.warnings = showsColumns ? report::SweepWarnings(reported) : document.warnings;
+    auto first = comparison ? report::VerdictTables(*comparison) : std::vector<output::Part>();
+    first.push_back(output::TextPart(plan.description));
+    document.parts.insert(document.parts.begin(), first.begin(), first.end());
+    const auto simulated = finished.counts.ended - finished.counts.earlier;
+    document.foot = fmt::format(
+        "{} runs, {} of them already in the file.{}\nAssumed: {}{}\nResults: {} (table `runs`)",
+        finished.rows.size(),
+        finished.rows.size() - simulated,
+        showsColumns ? report::IntervalsLegend(reported) : "",
+        plan.points.size() > 1 ? "at the first point, " : "",
+        report::AssumptionsLine(finished.sweep.ScenarioOf({0, 0})),
+        finished.file);
+    Print(document);
+}
+
+void
+PrintDoubtsAboutTables(const study::SweepPlan& plan)
+{
+    for (const auto& table : plan.inputs.value("tables", nlohmann::json::object()))
     {
-        if (sweep.ScenarioOf({point, 0}).HasFaults())
-        {
-            return study::VariedSweep(
-                options.plan, variants, study::DEFAULT_REPLICATIONS, options.keep);
-        }
+        std::ranges::for_each(table.at("doubts").get<std::vector<std::string>>(), PrintWarning);
     }
-    return sweep;
 }
 
 void
 RunSweepCommand(const SweepOrVaryOptions& options)
 {
-    auto sweep = SweepOf(options);
+    auto sweep = options.IsPlan() ? study::AmendedSweep(options) : study::VariedSweep(options);
     if (!options.by.empty() &&
         std::ranges::count(sweep.plan.metrics, options.by, &study::SweepMetric::name) == 0)
     {
         study::MetricNamed(options.by); // refuses an unknown name before the runs
     }
     PrintWarnings({sweep.ScenarioOf({0, 0})});
+    PrintDoubtsAboutTables(sweep.plan);
     if (const auto comma =
             RegularExpression(R"(\[ ?(\d{1,9},\d{1,9}), |, (\d{1,9},\d{1,9})(,| ?\]))")
                 .Search(sweep.plan.text))
@@ -108,30 +133,7 @@ RunSweepCommand(const SweepOrVaryOptions& options)
         return;
     }
     const auto finished = ExecuteSweep(options, std::move(sweep));
-    const auto& plan = finished.sweep.plan;
-    auto reported = study::ReadReportedSweep(finished.file);
-    const auto by = options.by.empty() ? std::nullopt
-                                       : std::optional(study::EnsureColumn(reported, options.by));
-    const bool showsColumns = options.vary.empty() || options.details;
-    auto document = showsColumns ? report::SweepTable(plan, finished.rows)
-                                 : report::VariedSweepTable(plan,
-                                                            finished.rows,
-                                                            reported,
-                                                            by ? study::ColumnMetric(reported, *by)
-                                                               : study::DecidingMetric());
-    document.headline = report::SweepHeadline(reported, by);
-    document.warnings = showsColumns ? report::SweepWarnings(reported) : document.warnings;
-    document.parts.insert(document.parts.begin(), output::TextPart(plan.description));
-    const auto simulated = finished.counts.ended - finished.counts.earlier;
-    document.foot = fmt::format(
-        "{} runs, {} of them already in the file.{}\nAssumed: {}{}\nResults: {} (table `runs`)",
-        finished.rows.size(),
-        finished.rows.size() - simulated,
-        showsColumns ? report::IntervalsLegend(reported) : "",
-        plan.points.size() > 1 ? "at the first point, " : "",
-        report::AssumptionsLine(finished.sweep.ScenarioOf({0, 0})),
-        finished.file);
-    Print(document);
+    PrintSweep(options, finished);
     if (!options.allowFailed)
     {
         ComplainOfFailures(finished);
@@ -190,38 +192,41 @@ AddSweepCommand(CLI::App& app)
          {{"Two cluster sizes at three RTTs, with three seeds each",
            "etcdlab sweep lan --vary topology.members=3,5 --vary default_link.rtt=1ms,10ms,50ms -n "
            "3"},
+          {"Several scenarios, with and without a proxy",
+           "etcdlab sweep three-zones three-regions --vary proxy=null,{} --compare proxy"},
           {"A plan, after an estimate of its time", "etcdlab sweep leader-or-proxy --dry-run"},
           {"", "etcdlab sweep leader-or-proxy"}},
          "Each run has its own process, so a crash or timeout stops no other. Every finished run "
          "is stored at once. After an interruption, the same command continues.",
          SWEEP_PLAN_FORMAT});
     command
-        ->add_option(
-            "plan", options->plan, "A plan, or with --vary a scenario. A file or a built-in name")
+        ->add_option("plan",
+                     options->files,
+                     "A plan, several scenarios, or with --vary one. Files or built-in names")
         ->type_name("PLAN|SCENARIO")
-        ->required();
-    auto* vary =
-        AddRepeatable(
-            *command, "--vary", options->vary, "Run the scenario with each of these values")
-            ->type_name("KEY=V1,V2");
-    auto ofScenario = AddShorthandOptions(*command, options->shorthand);
+        ->required()
+        ->expected(1, 1000);
+    auto amending = AddShorthandOptions(*command, options->shorthand);
     AddSetOption(*command, options->settings);
-    ofScenario.push_back(command->get_option("--set"));
-    ofScenario.push_back(command
-                             ->add_option("-n,--replications",
-                                          options->replications,
-                                          "With --vary: repetitions of each combination, with "
-                                          "consecutive seeds [1, or 5 with faults]")
-                             ->check(CLI::Range(std::uint64_t{1}, study::MOST_REPLICATIONS)));
-    ofScenario.push_back(
-        AddRepeatable(*command,
-                      "--keep",
-                      options->keep,
-                      "With --vary: also store this result file of each run, such as requests")
-            ->type_name("NAME"));
+    amending.push_back(command->get_option("--set"));
+    auto* vary = AddVaryOption(*command, options->vary);
+    amending.push_back(command
+                           ->add_option("-n,--replications",
+                                        options->replications,
+                                        "Repetitions of each point, with consecutive seeds [as in "
+                                        "the plan; without one 1, or 5 with faults]")
+                           ->check(CLI::Range(std::uint64_t{1}, study::MOST_REPLICATIONS)));
+    amending.push_back(AddRepeatable(*command,
+                                     "--keep",
+                                     options->keep,
+                                     "Also store this result file of each run, such as requests")
+                           ->type_name("NAME"));
+    AddCompareOption(*command, options->compare);
     AddByOption(*command, options->by);
     AddDetailsOption(*command, options->details);
     AddSweepOptions(*command, *options);
+    AddJsonOption(*command, options->json);
+    command->get_option("--json")->excludes("--dry-run");
     command->add_flag("--allow-failed", options->allowFailed, "Exit with 0 even if runs failed");
     Choices(
         command->add_option("--engine",
@@ -231,6 +236,7 @@ AddSweepCommand(CLI::App& app)
         ->excludes("--out")
         ->excludes("--shard")
         ->excludes("--set-aside")
+        ->excludes("--json")
         ->excludes(vary);
     command
         ->add_option(
@@ -238,18 +244,19 @@ AddSweepCommand(CLI::App& app)
             options->shards,
             "Number of tasks in the job array, each with one CPU unless --jobs is given [16]")
         ->check(CLI::Range(1, 100'000));
-    command->callback([options, command, ofScenario] {
-        for (const auto* option : ofScenario)
+    command->callback([options, command, amending] {
+        options->plan = options->files.front();
+        const auto isGiven = [](const CLI::Option* option) { return option->count() > 0; };
+        if (options->engine == "slurm" &&
+            (!options->IsPlan() || std::ranges::any_of(amending, isGiven)))
         {
-            if (const auto name = option->get_name(); option->count() > 0 && options->vary.empty())
-            {
-                const auto key =
-                    name == "--replications" || name == "--keep" ? name.substr(2) : "settings";
-                throw InputError(fmt::format(
-                    "{} needs a scenario and --vary. For a plan, edit \"{}\" in its file",
-                    name,
-                    key));
-            }
+            throw InputError("--engine slurm",
+                             "its tasks read the plan's file, so put all scenarios, settings and "
+                             "replications into that");
+        }
+        if (options->files.size() > 1)
+        {
+            options->plan = "scenarios";
         }
         if (options->engine == "slurm" && command->count("--jobs") == 0)
         {

@@ -205,8 +205,6 @@ SideAnswer(const nlohmann::json& question, PageWatch& watch)
 OrderedJson
 VerdictAnswer(const nlohmann::json& question, PageWatch&)
 {
-    const auto path = FieldOf(question, "by", "");
-    const auto by = path.empty() ? study::DecidingMetric() : study::MetricAtPath(path, path);
     std::vector<study::Contender> all;
     for (const auto& side : AskedSides(question, 2, 2))
     {
@@ -216,10 +214,7 @@ VerdictAnswer(const nlohmann::json& question, PageWatch&)
         summaries.resize(std::max<std::size_t>(1, summaries.size()), FieldOf(side, "summary", ""));
         for (const auto& text : summaries)
         {
-            runs.emplace(
-                runs.size(),
-                study::ReadingsOf(ParseSummary(text, "summary"),
-                                  by ? std::vector{*by} : std::vector<study::MetricInfo>()));
+            runs.emplace(runs.size(), study::ReadingsOf(ParseSummary(text, "summary")));
         }
     }
     const auto answer = report::AnswerComparison(all);
@@ -233,7 +228,7 @@ VerdictAnswer(const nlohmann::json& question, PageWatch&)
     return {{"sentence", answer.headline.sentence},
             {"why", answer.headline.why},
             {"verdict", NameOf(verdict.kind)},
-            {"winner", WinnerOf(study::VerdictOf(all[0].runs, all[1].runs, by).kind)},
+            {"winner", WinnerOf(verdict.kind)},
             {"table", output::PartJson(report::VariantTable(all, metrics))["rows"]},
             {"warnings", report::WarningLinesOfVariants(all, metrics)},
             {"only_speed",

@@ -3,6 +3,7 @@
 
 #include "analysis/app/server/cluster-answers.h"
 #include "analysis/app/server/compare-answers.h"
+#include "analysis/app/server/curves-answer.h"
 #include "analysis/app/server/import-answer.h"
 #include "analysis/app/server/json-writer.h"
 #include "analysis/app/server/page-scenario.h"
@@ -57,10 +58,10 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
         {"explain", ExplainAnswer},   {"cluster", ClusterAnswer}, {"change", ChangeAnswer},
         {"simulate", SimulateAnswer}, {"history", HistoryAnswer}, {"results", ResultsAnswer},
         {"film", FilmAnswer},         {"advise", AdviseAnswer},   {"setup", SetupAnswer},
-        {"side", SideAnswer},         {"verdict", VerdictAnswer}, {"point", PointAnswer},
-        {"report", ReportAnswer},     {"review", ReviewAnswer},   {"trials", TrialsAnswer},
-        {"import", ImportAnswer},     {"lab", LabAnswer},         {"student", StudentAnswer},
-        {"rules", RulesAnswer},       {"check", CheckAnswer}};
+        {"side", SideAnswer},         {"verdict", VerdictAnswer}, {"curves", CurvesAnswer},
+        {"point", PointAnswer},       {"report", ReportAnswer},   {"review", ReviewAnswer},
+        {"trials", TrialsAnswer},     {"import", ImportAnswer},   {"lab", LabAnswer},
+        {"student", StudentAnswer},   {"rules", RulesAnswer},     {"check", CheckAnswer}};
     const auto answerer = answerers.find(path);
     if (answerer == answerers.end())
     {

@@ -28,7 +28,8 @@ namespace etcdlab::app
  * | setup | `settings`, as for `--set` | `Setup` (web/explore/compare/pair/answers.ts) |
  * | side | `settings` | `Result` (likewise) |
  * | point | `settings` | `Point` (likewise) |
- * | verdict | no `scenario`, but two `sides`, each with its `summary` or the `summaries` of several seeds; `by`: a metric's path | `Verdict` (likewise) |
+ * | verdict | no `scenario`, but two `sides`, each with its `summary` or the `summaries` of several seeds | `Verdict` (likewise) |
+ * | curves | no `scenario`, but the name of a `setting`, its `values`, a `metric` and its `path`, and one or two `sides`, each with a `name` and `results` by value and seed | `Finding` (likewise) |
  * | report | no `scenario`, but one or two `sides`, each with `scenario`, `settings` and a `title` | `html` |
  * | review | `sides` likewise; `objectives`, `failure_rates`, `pairs`, `results` by key, `html` | `pending` trials; if there is none, `review` (review-json.h) and `html` |
  * | trials | `trials` | their `results` |

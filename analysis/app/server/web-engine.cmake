@@ -67,12 +67,12 @@ set_target_properties(yaml PROPERTIES UNITY_BUILD OFF) # its private header has 
 
 # Of what people do with results, the page needs this. Where it begins to need more, the linker names that.
 set(studies ${ETCDLAB_STUDIES} ${ETCDLAB_ANALYSIS})
-string(JOIN "|" needed "(advice|advise|change|closed-form|import|input|lab|ladder|leaders|metrics|review|stored|yaml|app/server)/.*"
+string(JOIN "|" needed "(advice|advise|change|closed-form|import|input|lab|ladder|leaders|metrics|review|stored|topology|yaml|app/server)/.*"
        report/run/.* migrate/older-results process/tried-run emulatable "batch/(shorthand|task)"
        "compare/(clients|clients-report|figures|comparison|comparison-report|thesis-measurements)"
        "output/(charts|document|html|html-page|renderers|wrapping)" report-assets "(leader|metric|verdict|warning)-words"
        variant-table run-logged watch-silences
-       "sweep/(expression|formula|plan-value|usual-metrics)")
+       "sweep/(expression|formula|plan-value|usual-metrics|reported-sweep|sweep-(view|metrics|comparison|headline|verdict)|plot-axes)")
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
 string(JOIN "|" unused page-server built-page starter             # they serve, or read files
        ask-prometheus http-get                               # nothing leaves the browser

@@ -3,8 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/report/review/review-words.h"
-#include "analysis/results/phases.h"
-#include "analysis/study/metrics/verdict.h"
+#include "analysis/study/review/checked-value.h"
 
 #include <algorithm>
 
@@ -14,90 +13,8 @@ namespace etcdlab::report
 namespace
 {
 
-struct CheckedValue
-{
-    std::optional<Reading> reading = {};
-    std::optional<bool> isMet = {}; //!< Unset if it was not checked.
-    std::size_t runs = 0;           //!< If it is a percentile.
-};
-
-Reading
-SurvivalByRule(const Scenario& scenario, const study::MetricInfo& metric)
-{
-    const study::LayoutFailures failures(scenario);
-    std::vector<study::SurvivalCount> counts;
-    for (const auto& kind : study::FailureKinds())
-    {
-        auto sets = failures.OfKind(kind);
-        counts.push_back({sets.size(), std::erase_if(sets, [&failures](const auto& set) {
-                              return failures.KeepsQuorum(set);
-                          })});
-    }
-    return study::SurvivalReadings(counts).at(metric.path);
-}
-
-/// With the worst leader.
-CheckedValue
-CheckMetric(const study::Objective& objective,
-            const study::Side& side,
-            const study::Runs& runs,
-            const study::Repeater& repeater)
-{
-    const auto& metric = objective.metric;
-    std::vector<Reading> means;
-    std::map<std::string, std::vector<Reading>> random;
-    for (const auto& [leader, own] : study::RunsByLeader(runs))
-    {
-        const auto mean = study::MeanIn(own, metric);
-        if (mean && mean->isRandom && mean->IsBounded() && side.scenario)
-        {
-            random[leader] = study::ReadingsIn(own, metric);
-        }
-        else if (mean)
-        {
-            means.push_back(*mean);
-        }
-    }
-    const auto worst = study::WorstReading(means, metric);
-    if (random.empty() || (worst && !objective.IsMetBy(*worst)))
-    {
-        return worst ? CheckedValue{worst, objective.IsMetBy(*worst)} : CheckedValue();
-    }
-    const auto percentile = study::RepeatWorstLeader(
-        side.scenario.value(), random, objective, side.isStored ? study::Repeater() : repeater);
-    if (!percentile.hasInterval && objective.IsMetBy(percentile.reading) && side.isStored)
-    {
-        return {};
-    }
-    means.push_back(percentile.reading);
-    const auto shown = study::WorstReading(means, metric);
-    return {shown, percentile.Meets(objective), shown == percentile.reading ? percentile.runs : 0};
-}
-
-CheckedValue
-CheckObjective(const study::Objective& objective,
-               const study::Side& side,
-               const study::Runs& runs,
-               const study::Repeater& repeater)
-{
-    const auto& metric = objective.metric;
-    if (study::IsSurvival(metric) && side.scenario)
-    {
-        const auto survival = SurvivalByRule(*side.scenario, metric);
-        return {survival, objective.IsMetBy(survival)};
-    }
-    const bool applies = study::IsOfHealthyCluster(metric) || HadFaults(side.seeds.front().facts);
-    if (applies && metric.source == study::MetricSource::LATENCY &&
-        study::ReadingsIn(runs, metric).size() < runs.size())
-    {
-        return {.isMet = false}; // The phase has no such request.
-    }
-    const auto value = CheckMetric(objective, side, runs, repeater);
-    return applies || value.isMet == false ? value : CheckedValue();
-}
-
 std::string
-CheckedText(const study::Objective& objective, const CheckedValue& value)
+CheckedText(const study::Objective& objective, const study::CheckedValue& value)
 {
     return !value.isMet ? "not checked"
                         : fmt::format("{}  {}{}",

@@ -20,9 +20,7 @@ struct ObjectiveCheck
     void AddTo(nlohmann::ordered_json& json) const;
 };
 
-/// A bound must hold with every leader: on average over the seeds, or in the 90th percentile if a failover
-/// decides it. The quorum rule decides what a scenario survives. What the runs
-/// cannot show, such as the downtime or an outage without a fault, is not checked, and so not met.
+/// See study::CheckObjective. An objective that is not checked is not met.
 ObjectiveCheck CheckObjectives(const std::vector<study::Objective>& objectives,
                                const std::vector<study::Side>& sides,
                                const study::Repeater& repeater = {});

@@ -60,8 +60,8 @@ ReleaseJson(const kube::ReleaseResult& release)
             {"phases", phases}};
 }
 
-/// Rows of time, WAL bytes per member, and the bytes that all members sent to and received from
-/// clients. All count from the last sample before the releases began.
+} // namespace
+
 nlohmann::ordered_json
 GrowthJson(const ReportedRun& run, Duration end)
 {
@@ -97,8 +97,6 @@ GrowthJson(const ReportedRun& run, Duration end)
     }
     return rows;
 }
-
-} // namespace
 
 std::vector<std::pair<std::string, Window>>
 StepsOf(const kube::ReleaseResult& release)

@@ -2,6 +2,7 @@
 #include "analysis/report/sweep/sweep-charts.h"
 
 #include "analysis/report/parts.h"
+#include "analysis/study/sweep/sweep-plot.h"
 #include "analysis/study/sweep/sweep-view.h"
 
 #include <algorithm>
@@ -20,6 +21,14 @@ constexpr std::size_t MOST_LINES_OF_CHART = 8;
 /// So many bars fit on a page.
 constexpr std::size_t MOST_BARS_OF_POINTS = 30;
 
+/// With the unit in which the plan writes it.
+std::string
+AxisOfParameter(const study::ReportedSweep& sweep, std::size_t parameter)
+{
+    const auto unit = study::UnitOfParameter(sweep, parameter).name;
+    return study::ParameterName(sweep, parameter) + (unit.empty() ? "" : " (" + unit + ")");
+}
+
 /// A metric over a parameter.
 ChartSeries
 SeriesOf(const study::SweepView& view,
@@ -27,12 +36,13 @@ SeriesOf(const study::SweepView& view,
          const std::vector<const study::ReportedPoint*>& points,
          std::size_t parameter)
 {
+    const auto perCell = study::UnitOfParameter(view.sweep, parameter).perCell;
     std::multimap<double, MeanInterval> means;
     for (const auto* point : points)
     {
         if (const auto mean = study::MetricAt(*point, view.metric); mean.count > 0)
         {
-            means.emplace(point->values[parameter].get<double>(), mean);
+            means.emplace(point->values[parameter].get<double>() * perCell, mean);
         }
     }
     ChartSeries series{.name = name};
@@ -64,7 +74,7 @@ MarksChart(const study::SweepView& view)
     order.resize(std::min<std::size_t>(order.size(), 1));
     Chart chart;
     chart.kind = Chart::Kind::POINTS;
-    chart.x = view.sweep.parameters[along];
+    chart.x = AxisOfParameter(view.sweep, along);
     chart.text = "Each marker is a point of the sweep.";
     for (const auto& [choice, points] : study::PointsBy(view, order))
     {
@@ -83,7 +93,7 @@ ChartOverNumber(const study::SweepView& view, std::size_t along)
         return MarksChart(view);
     }
     Chart chart;
-    chart.x = view.sweep.parameters[along];
+    chart.x = AxisOfParameter(view.sweep, along);
     for (const auto& [choice, points] : groups)
     {
         chart.series.push_back(SeriesOf(view, choice, points, along));
@@ -240,7 +250,65 @@ AddMetricColumns(Json& rows, const study::ReportedSweep& sweep, std::size_t metr
     }
 }
 
+Part
+RatioMap(const study::SweepComparison& comparison, output::PlotChoice choice)
+{
+    const auto& sweep = comparison.sweep;
+    auto axes = comparison.free;
+    std::ranges::stable_sort(axes, {}, [&](auto each) { return each != comparison.along; });
+    choice.x = sweep.parameters[axes[0]];
+    choice.heatMap = sweep.parameters[axes[1]];
+    const auto figure = study::MakePlot(sweep, choice, {}, &comparison);
+    return DrawingPart(output::HeatMapSvg(figure.maps.begin()->second,
+                                          figure.Colours(),
+                                          {AxisOfParameter(sweep, axes[0]),
+                                           AxisOfParameter(sweep, axes[1]),
+                                           figure.ValueLabel(comparison.metric.name, ", ")}));
+}
+
+Part
+RatioCdf(const study::SweepComparison& comparison, output::PlotChoice choice)
+{
+    choice.cdf = comparison.metric.name;
+    const auto figure = study::MakePlot(comparison.sweep, choice, {}, &comparison);
+    Chart chart{.title = "The distribution of the ratio over the points",
+                .kind = Chart::Kind::STEPS,
+                .x = figure.ValueLabel(choice.cdf, ", "),
+                .y = "points with at most this ratio (%)",
+                .series = {},
+                .text = "At a ratio of 1, both sides are equal."};
+    for (const auto& row : figure.rows)
+    {
+        auto& points = chart.Series(row.line).points;
+        points.insert(points.end(), points.empty() ? 1 : 0, {std::stod(row.x), 0});
+        points.emplace_back(std::stod(row.x), 100 * row.mean);
+    }
+    return ChartPart(chart);
+}
+
 } // namespace
+
+std::vector<Part>
+ComparisonCharts(const study::SweepComparison& comparison)
+{
+    const auto& [sweep, compared, column, metric, free, along, variants] = comparison;
+    const bool isGrid = sweep.sampled.empty() && sweep.generated.empty();
+    const auto lacksRatios = [](const auto& variant) { return variant.ByRatio().empty(); };
+    if ((isGrid && free.size() == 1) || std::ranges::all_of(variants, lacksRatios))
+    {
+        return {};
+    }
+    const output::PlotChoice choice{
+        .metrics = {metric.name},
+        .baseline = output::PlotBaseline{sweep.parameters[compared.parameter], compared.baseline}};
+    const bool hasMap = isGrid && free.size() == 2 && variants.size() == 1;
+    std::vector parts = {RatioCdf(comparison, choice)};
+    if (hasMap)
+    {
+        parts.insert(parts.begin(), RatioMap(comparison, choice));
+    }
+    return parts;
+}
 
 Part
 SweepChart(const study::SweepView& view)

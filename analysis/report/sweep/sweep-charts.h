@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/report/parts.h"
+#include "analysis/study/sweep/sweep-comparison.h"
 #include "analysis/study/sweep/sweep-view.h"
 
 #include <vector>
@@ -15,6 +16,10 @@ namespace etcdlab::report
  * If those are too many, a mark for each point. Bars if no parameter is a number.
  */
 Part SweepChart(const study::SweepView& view);
+
+/// A heat map if the conditions are a grid over two parameters, and the CDF of the ratio. Empty if a
+/// SweepChart shows all pairs.
+std::vector<Part> ComparisonCharts(const study::SweepComparison& comparison);
 
 /// How much of the variance goes with each parameter. Empty with fewer than two parameters.
 Part VarianceBars(const study::SweepView& view);

@@ -5,6 +5,7 @@
 #include "analysis/report/metric-words.h"
 #include "analysis/report/sweep/sweep-verdict.h"
 #include "analysis/report/variant-table.h"
+#include "analysis/report/verdict-words.h"
 #include "analysis/report/warning-words.h"
 #include "analysis/results/numbers/statistics.h"
 #include "analysis/results/warnings/warnings.h"
@@ -22,24 +23,8 @@ namespace etcdlab::report
 namespace
 {
 
-/// The parameter that more than half of the variance goes with, if there is just one.
-std::optional<std::size_t>
-DecidingParameter(const study::SweepView& view)
-{
-    // Of 8 samples, a squared rank correlation above a half is chance in 6 %; of fewer, more often.
-    constexpr std::size_t FEWEST_SAMPLES = 9;
-    const auto order = study::ParametersByShare(view);
-    if (order.size() == 1)
-    {
-        return order[0];
-    }
-    const bool few = !view.sweep.sampled.empty() && view.sweep.points.size() < FEWEST_SAMPLES;
-    if (order.empty() || few || view.shares.at(order[0]) <= 0.5 || view.shares.at(order[1]) >= 0.5)
-    {
-        return {};
-    }
-    return order[0];
-}
+/// Each meets each in a verdict, and a sentence may name them all.
+constexpr std::size_t MAX_VERDICT_VARIANTS = 25;
 
 /// "Mean write latency is 120 to 710 ms"
 std::string
@@ -62,58 +47,24 @@ OnePointHeadline(const study::SweepView& view)
                 ", with its 95 % confidence interval."};
 }
 
-/// "a and b", if more than half of the variance goes with these two, and far less with any other.
-std::string
-DecidingPair(const study::SweepView& view)
-{
-    constexpr std::size_t FEWEST_SAMPLES = 30; // chance gives each parameter a share of 1 / (n - 1)
-    const auto order = study::ParametersByShare(view);
-    const auto share = [&](std::size_t place) { return view.shares.at(order[place]); };
-    const bool few = !view.sweep.sampled.empty() && view.sweep.points.size() < FEWEST_SAMPLES;
-    if (few || order.size() < 3 || share(0) + share(1) <= 0.5 || share(1) < 2 * share(2))
-    {
-        return "";
-    }
-    return study::ParameterName(view.sweep, order[0]) + " and " +
-           study::ParameterName(view.sweep, order[1]);
-}
-
 Headline
 RangeHeadline(const study::SweepView& view)
 {
-    const auto deciding = DecidingParameter(view);
-    Headline headline{MetricRange(view) + "."};
-    if (deciding)
+    const auto free = study::IndependentParameters(view.sweep);
+    if (free.size() != 1)
     {
-        headline.sentence = MetricRange(view) +
-                            (view.free.size() > 1 ? ", depending mostly on " : ", depending on ") +
-                            study::ParameterName(view.sweep, *deciding) + ".";
+        return {MetricRange(view) + "."};
     }
-    else if (const auto pair = DecidingPair(view); !pair.empty())
-    {
-        headline.sentence = fmt::format("{}, depending mostly on {}.", MetricRange(view), pair);
-    }
-    else if (!view.free.empty())
-    {
-        headline.Add("No single parameter dominates the result.");
-    }
-    if (!view.sweep.sampled.empty())
-    {
-        headline.Add("This is the range of " +
-                     SpokenCount(view.sweep.points.size(), "sampled point") +
-                     "; other points may lie outside it.");
-    }
-    else if (const auto all = study::OtherParameters(view, {}); !all.empty())
-    {
-        // The latency of an overloaded run is unbounded, so the highest value need not be the worst.
-        const bool hasMaximum = view.info.source != study::MetricSource::LATENCY ||
-                                !view.sweep.warnings.contains("overloaded");
-        headline.Add(fmt::format(
-            "The minimum is at {}{}.",
-            study::ChoiceText(view, *view.least, all),
-            hasMaximum ? "; the maximum is at " + study::ChoiceText(view, *view.most, all) : ""));
-    }
-    return headline;
+    // The latency of an overloaded run is unbounded, so the highest value need not be the worst.
+    const bool hasMaximum = view.info.source != study::MetricSource::LATENCY ||
+                            !view.sweep.warnings.contains("overloaded");
+    const auto at = [&](const auto* point) { return study::ChoiceText(view.sweep, *point, free); };
+    return {fmt::format("{}, depending on {}.",
+                        MetricRange(view),
+                        study::ParameterName(view.sweep, free.front())),
+            fmt::format("The minimum is at {}{}.",
+                        at(view.least),
+                        hasMaximum ? "; the maximum is at " + at(view.most) : "")};
 }
 
 /// @param points how many have the metric
@@ -217,31 +168,77 @@ RangeSentences(const study::SweepView& view)
             : ""};
 }
 
-/// A verdict on a few variants comes first. The range leads if the parameter is a scale, or if the plan
-/// measures something that no verdict covers.
+/// On the values of a sweep's only parameter. There is none if they have different loads, or if the file
+/// lacks the summaries of their runs. A point at which a run failed takes no part.
+std::optional<Headline>
+VerdictOnValues(const study::ReportedSweep& stored,
+                std::size_t parameter,
+                const study::DecidingMetric& by)
+{
+    if (stored.points.size() > MAX_VERDICT_VARIANTS || !stored.sampled.empty() ||
+        !stored.generated.empty())
+    {
+        return std::nullopt;
+    }
+    const auto sweep = study::InWrittenOrder(stored);
+    std::vector<const study::ReportedPoint*> points;
+    for (const auto& point : sweep.points)
+    {
+        points.insert(points.end(), point.failed > 0 ? 0 : 1, &point);
+    }
+    const auto all = study::ContendersAt(sweep, points, {parameter});
+    const auto isComparable = [&all](const study::Contender& each) {
+        return !each.runs.begin()->second.facts.version.empty() &&
+               study::HaveSameLoad(all.front().runs, each.runs);
+    };
+    if (all.size() < 2 || (!by && !std::ranges::all_of(all, isComparable)))
+    {
+        return std::nullopt;
+    }
+    return AnswerComparison(all, by).headline;
+}
+
+/// Empty unless some parameter can be compared, and none is.
+std::string
+CompareHint(const study::ReportedSweep& sweep, std::vector<std::size_t> free)
+{
+    const bool hasSeveral = free.size() > 1;
+    std::erase_if(free, [&sweep](std::size_t each) {
+        return sweep.sampled.contains(each) || sweep.generated.contains(each);
+    });
+    if (!hasSeveral || free.empty() || !sweep.compare.empty())
+    {
+        return "";
+    }
+    return "To compare the values of one parameter at each combination of the others, add " +
+           output::Join(free,
+                        " or ",
+                        [&sweep](std::size_t each) {
+                            return "--compare " + ShellWord(study::ParameterName(sweep, each));
+                        }) +
+           ".";
+}
+
+/// With one parameter, a verdict on a few values comes first. The range leads if the parameter is a scale, or
+/// if the plan measures something that no verdict covers.
 std::vector<std::string>
 ResultSentences(const study::SweepView& view, const study::DecidingMetric& by)
 {
     const auto& sweep = view.sweep;
-    const auto parameter = study::VariantParameter(sweep);
-    const bool isScale = parameter && study::IsNumericParameter(sweep, *parameter) &&
-                         study::DistinctValues(sweep, *parameter).size() > MOST_SIDE_BY_SIDE;
-    const auto verdict = parameter && (!isScale || study::IndependentParameters(sweep).size() == 1)
-                             ? SweepVerdict(sweep, *parameter, by)
-                             : std::nullopt;
+    const auto free = study::IndependentParameters(sweep);
+    const auto verdict = free.size() == 1 ? VerdictOnValues(sweep, free[0], by) : std::nullopt;
+    const bool isScale = verdict && study::IsNumericParameter(sweep, free[0]) &&
+                         sweep.points.size() > MOST_SIDE_BY_SIDE;
     if (verdict && !isScale && (by || view.info.group != metric_group::OTHER))
     {
-        const auto extremes = study::ContrastOfExtremes(view);
-        const bool addsRange = study::IndependentParameters(sweep).size() > 1 &&
-                               extremes.IsClear() && extremes.difference.count > 0;
-        return {verdict->sentence,
-                verdict->why + (addsRange ? "\n" + RangeHeadline(view).sentence : "")};
+        return {verdict->sentence, verdict->why};
     }
     auto sentences = RangeSentences(view);
     if (verdict)
     {
         sentences.insert(sentences.end(), {verdict->sentence, verdict->why});
     }
+    sentences.push_back(CompareHint(sweep, free));
     return sentences;
 }
 
@@ -306,11 +303,18 @@ IntervalsLegend(const study::ReportedSweep& sweep)
 }
 
 Headline
-SweepHeadline(const study::ReportedSweep& sweep, std::optional<std::size_t> by)
+SweepHeadline(const study::ReportedSweep& sweep,
+              std::optional<std::size_t> by,
+              const std::optional<study::SweepComparison>& comparison)
 {
     auto sentences = SweepCaveats(sweep);
-    if (const auto view = by ? study::ViewOfMetric(sweep, *by) : study::LeadingView(sweep);
-        view && view->least != nullptr)
+    if (comparison)
+    {
+        const auto verdict = SweepVerdict(*comparison);
+        sentences.insert(sentences.end(), {verdict.sentence, verdict.why});
+    }
+    else if (const auto view = by ? study::ViewOfMetric(sweep, *by) : study::LeadingView(sweep);
+             view && view->least != nullptr)
     {
         std::ranges::move(ResultSentences(*view, by ? view->info : study::DecidingMetric()),
                           std::back_inserter(sentences));

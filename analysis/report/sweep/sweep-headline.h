@@ -4,7 +4,7 @@
 
 #include "analysis/results/numbers/headline.h"
 #include "analysis/results/warnings/warnings.h"
-#include "analysis/study/sweep/reported-sweep.h"
+#include "analysis/study/sweep/sweep-comparison.h"
 
 namespace etcdlab::report
 {
@@ -22,7 +22,10 @@ std::vector<std::string> SweepCaveats(const study::ReportedSweep& sweep);
 std::string IntervalsLegend(const study::ReportedSweep& sweep);
 
 /// The caveats come first, followed by what the runs found. @param by the column that decides alone
-Headline SweepHeadline(const study::ReportedSweep& sweep, std::optional<std::size_t> by = {});
+/// @param comparison the sweep's PlannedComparison
+Headline SweepHeadline(const study::ReportedSweep& sweep,
+                       std::optional<std::size_t> by = {},
+                       const std::optional<study::SweepComparison>& comparison = {});
 
 /// Each kind of warning about the results of its runs, with the number of runs that have it.
 /// @param metrics the columns that are shown; empty: all

@@ -5,6 +5,7 @@
 #include "analysis/report/metric-words.h"
 #include "analysis/report/sweep/sweep-charts.h"
 #include "analysis/report/sweep/sweep-headline.h"
+#include "analysis/report/sweep/sweep-verdict.h"
 #include "analysis/study/sweep/run-row.h"
 #include "analysis/study/sweep/sweep-view.h"
 
@@ -36,7 +37,7 @@ ExtremePointQuestion(const study::SweepView& view, const study::ReportedPoint* p
 {
     return {"Where is " + view.info.name + (point == view.least ? " lowest?" : " highest?"),
             MetricSentence(view.info, AmountText(view.info, view.At(point).mean)) + " at " +
-                study::ChoiceText(view, *point, study::OtherParameters(view, {})) + ".",
+                study::ChoiceText(view.sweep, *point, study::OtherParameters(view, {})) + ".",
             point->command};
 }
 
@@ -83,7 +84,7 @@ MetricDetail(const study::SweepView& view, bool leads)
 {
     const auto at = [&](const study::ReportedPoint* point) {
         return AmountText(view.info, view.At(point).mean) + " at " +
-               study::ChoiceText(view, *point, study::OtherParameters(view, {}));
+               study::ChoiceText(view.sweep, *point, study::OtherParameters(view, {}));
     };
     Section detail{view.sweep.metrics[view.metric],
                    AmountSpan(view.info, view.At(view.least).mean, view.At(view.most).mean),
@@ -122,7 +123,9 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
     Document report;
     const auto points = SpokenCount(sweep.points.size(), "point");
     report.about = sweep.name + ", a sweep of " + points;
-    report.headline = SweepHeadline(sweep);
+    const auto written = study::InWrittenOrder(sweep);
+    const auto comparison = study::PlannedComparison(written);
+    report.headline = SweepHeadline(sweep, {}, comparison);
     if (!sweep.failures.empty())
     {
         report.next.push_back(FailedRunsQuestion(sweep));
@@ -138,13 +141,16 @@ SweepReport(const study::ReportedSweep& sweep, const std::string& file)
     }
     if (const auto leading = study::LeadingView(sweep))
     {
-        report.parts = {SweepChart(*leading)};
+        report.parts = comparison ? ComparisonCharts(*comparison) : std::vector<Part>();
+        const bool leads = report.parts.empty();
+        report.Add({leads ? SweepChart(*leading) : Part()});
+        report.Add(comparison ? VerdictTables(*comparison) : std::vector<Part>());
         AddMetricQuestions(*leading, file, report.next);
         for (std::size_t metric = 0; metric < sweep.metrics.size(); ++metric)
         {
             if (const auto view = study::ViewOfMetric(sweep, metric); view.least)
             {
-                report.sections.push_back(MetricDetail(view, metric == leading->metric));
+                report.sections.push_back(MetricDetail(view, leads && metric == leading->metric));
             }
         }
     }

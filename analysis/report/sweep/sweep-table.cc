@@ -188,9 +188,14 @@ Part
 MeansTable(const study::SweepPlan& plan, const OkRows& done)
 {
     Rows table = {{"point"}};
-    for (const auto& parameter : plan.parameters)
+    std::vector<std::size_t> shown; // The properties of topologies would double its width.
+    for (std::size_t i = 0; i < plan.parameters.size(); ++i)
     {
-        table.front().push_back(parameter.name);
+        if (!plan.parameters[i].IsProperty())
+        {
+            shown.push_back(i);
+            table.front().push_back(plan.parameters[i].name);
+        }
     }
     table.front().emplace_back("ok");
     for (const auto& metric : plan.metrics)
@@ -214,9 +219,9 @@ MeansTable(const study::SweepPlan& plan, const OkRows& done)
         }
         auto& line = table.emplace_back();
         line.push_back(std::to_string(point));
-        for (const auto& value : plan.points[point].values)
+        for (const auto i : shown)
         {
-            line.push_back(CellText(value));
+            line.push_back(CellText(plan.points[point].values[i]));
         }
         line.push_back(std::to_string(rows.size()));
         for (std::size_t i = 0; i < plan.metrics.size(); ++i)
@@ -238,7 +243,7 @@ MeansTable(const study::SweepPlan& plan, const OkRows& done)
         }
     }
     return ColumnsPart(table,
-                       plan.parameters.size() + 1,
+                       shown.size() + 1,
                        done.size() > MOST_ROWS
                            ? fmt::format("... and {} more points", done.size() - MOST_ROWS)
                            : "");
@@ -247,7 +252,7 @@ MeansTable(const study::SweepPlan& plan, const OkRows& done)
 } // namespace
 
 Document
-SweepTable(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
+SweepTable(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows, bool isBrief)
 {
     OkRows done;
     for (const auto& row : rows)
@@ -258,7 +263,11 @@ SweepTable(const study::SweepPlan& plan, const std::vector<study::RunRow>& rows)
             all.push_back(&row);
         }
     }
-    Document document{.parts = {MeansTable(plan, done), TextPart(Quantiles(plan, rows))}};
+    Document document;
+    if (!isBrief || done.size() <= MOST_ROWS)
+    {
+        document.parts = {MeansTable(plan, done), TextPart(Quantiles(plan, rows))};
+    }
     document.Add(Lacking(plan, rows));
     document.Add(Failures(plan, rows));
     return document;
@@ -308,8 +317,8 @@ EstimatePart(const SweepEstimate& e)
         return TrimmedNumber(static_cast<double>(runs * e.bytesEach) / 1e6, 2) + " MB";
     };
     return TextPart(
-        fmt::format("points:  {}\nruns:    {}\ntime:    {} with {} at a time; one run took "
-                    "{} s\n{}results: about {}",
+        fmt::format("points:  {}\nruns:    {}\ntime:    {} with {} at a time; a run takes "
+                    "about {} s\n{}results: about {}",
                     e.points,
                     output::SpanText(std::to_string(e.fewest), std::to_string(e.most)),
                     time(e.secondsEach),

@@ -2,12 +2,12 @@
 #include "analysis/report/sweep/sweep-verdict.h"
 
 #include "analysis/output/text.h"
-#include "analysis/report/metric-words.h"
 #include "analysis/report/verdict-words.h"
-#include "analysis/study/sweep/plot-axes.h"
+#include "analysis/results/numbers/statistics.h"
 #include "analysis/study/sweep/sweep-view.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace etcdlab::report
@@ -16,197 +16,302 @@ namespace etcdlab::report
 namespace
 {
 
-/// More stretches with a verdict of their own are counted instead of listed.
-constexpr std::size_t MOST_STRETCHES = 6;
+/// More break-even points of a variant are not listed.
+constexpr std::size_t MAX_BREAK_EVEN_ROWS = 12;
 
-/// The variants under one choice of the other parameters.
-struct SweepCase
-{
-    std::string value; //!< On the axis, which is the other parameter with the most values.
-    std::string rest;  //!< The choice of the remaining ones.
-    ComparisonAnswer answer;
-    std::string mark = {}; //!< Of the second of two variants.
-    /// For each metric whose curves may cross: the outcome, and "60 ms instead of 31 ms".
-    std::vector<std::pair<study::Contrast::Outcome, std::string>> curves = {};
-};
-
-class SweepCases
+/// The words about one variant.
+class VariantWords
 {
   public:
-    SweepCases(const study::ReportedSweep& sweep,
-               std::size_t parameter,
-               const study::DecidingMetric& by)
-        : m_curves(
-              {by.value_or(study::ColumnMetric(sweep, 0)), study::MetricNamed("request_mean_ms")})
+    VariantWords(const study::SweepComparison& comparison, const study::VariantPairs& variant)
+        : m_comparison(comparison),
+          m_variant(variant),
+          m_own(NameOfSide(*variant.pairs.front().variant)),
+          m_baseline(NameOfSide(*variant.pairs.front().baseline)),
+          m_sorted(variant.ByRatio())
     {
-        auto others = study::IndependentParameters(sweep);
-        std::erase(others, parameter);
-        const auto axis =
-            others.empty() ? parameter : std::ranges::max(others, {}, [&sweep](auto each) {
-                return std::pair(study::IsNumericParameter(sweep, each),
-                                 study::DistinctValues(sweep, each).size());
-            });
-        m_axis = others.empty() ? "" : study::ParameterName(sweep, axis);
-        m_isNumeric = study::IsNumericParameter(sweep, axis);
-        const auto view = study::ViewOfMetric(sweep, 0);
-        auto groups = study::PointsBy(view, others);
-        std::erase(others, axis);
-        std::ranges::stable_sort(groups, {}, [&](const auto& group) {
-            const auto& point = *group.second.front();
-            return std::pair(study::ChoiceText(view, point, others),
-                             m_isNumeric ? point.values[axis].template get<double>() : 0);
-        });
-        for (auto& [choice, points] : groups)
-        {
-            const auto& first = *points.front();
-            std::erase_if(points, [](const auto* point) { return point->failed > 0; });
-            Add({study::ParameterValue(first, axis), study::ChoiceText(view, first, others), {}},
-                study::ContendersAt(sweep, points, {parameter}),
-                by);
-        }
-        m_isComplete = m_cases.size() == groups.size();
     }
 
-    std::optional<Headline> Tell() const
+    std::string Winners() const
     {
-        if (m_cases.empty() || m_axis.empty())
+        const auto& advantage = m_comparison.metric.advantage;
+        if (m_comparison.free.size() == 1 && m_variant.breakEvens.size() == 1)
         {
-            return m_cases.empty() ? std::nullopt : std::optional(m_cases.front().answer.headline);
+            const auto& even = m_variant.breakEvens.front();
+            return fmt::format("With {}, {} until {} reaches about {}, and with {} above that.",
+                               even.isVariantBetterBefore ? m_own : m_baseline,
+                               advantage,
+                               ParameterName(m_comparison.sweep, m_comparison.free.front()),
+                               BreakEvenText(m_comparison, even),
+                               even.isVariantBetterBefore ? m_baseline : m_own);
         }
-        auto sentences = Crossovers();
-        std::ranges::move(Verdicts(), std::back_inserter(sentences));
-        const auto first = std::exchange(sentences.front(), "");
-        return Headline{first, output::Join(sentences, "\n")};
+        std::pair more(m_variant.Count(study::Contrast::BETTER), m_own);
+        std::pair fewer(m_variant.Count(study::Contrast::WORSE), m_baseline);
+        if (more.first < fewer.first)
+        {
+            std::swap(more, fewer);
+        }
+        const auto all = m_variant.pairs.size();
+        if (more.first == 0)
+        {
+            return fmt::format("{} does not clearly differ between {} and {} at any of {}.",
+                               m_comparison.metric.label,
+                               m_own,
+                               m_baseline,
+                               SpokenCount(all, "point"));
+        }
+        return fmt::format(
+            "With {}, {} at {} {}{}.",
+            more.second,
+            advantage,
+            more.first == all && all > 1 ? "all" : fmt::format("{} of", more.first),
+            SpokenCount(all, "point"),
+            fewer.first > 0 ? fmt::format(", and with {} at {}", fewer.second, fewer.first) : "");
+    }
+
+    /// Empty if no pair has a ratio.
+    std::string RatioSpan() const
+    {
+        return m_sorted.empty() ? ""
+                                : output::SpanText(ThreeDigits(m_sorted.front()->ratio.estimate),
+                                                   ThreeDigits(m_sorted.back()->ratio.estimate));
+    }
+
+    std::string Ratios() const
+    {
+        if (m_sorted.empty())
+        {
+            return "";
+        }
+        return fmt::format("{}: the ratio of {} to {} is {}{}, with a median of {}.",
+                           m_comparison.metric.label,
+                           m_own,
+                           m_baseline,
+                           RatioSpan(),
+                           m_sorted.size() < m_variant.pairs.size()
+                               ? " at the " + SpokenCount(m_sorted.size(), "point") +
+                                     " with a ratio"
+                               : "",
+                           ThreeDigits(m_variant.MedianRatio()));
+    }
+
+    std::string Incomparable() const
+    {
+        const auto count = m_variant.Count(study::Contrast::NOT_COMPARABLE);
+        return count == 0 ? ""
+                          : fmt::format("At {}, this metric cannot be compared, as when requests "
+                                        "fail or both sides are overloaded.",
+                                        SpokenCount(count, "point"));
+    }
+
+    std::string TradeOffs() const
+    {
+        const auto& pairs = m_variant.pairs;
+        const auto first = std::ranges::find_if(pairs, &study::PointPair::isTradeOff);
+        if (first == pairs.end())
+        {
+            return "";
+        }
+        auto both = ContendersAt(m_comparison.sweep, {first->baseline, first->variant}, {});
+        both[0].mark = "with " + m_baseline;
+        both[1].mark = "with " + m_own;
+        return fmt::format("The primary metrics disagree at {} of {}. At {}, {}.",
+                           std::ranges::count_if(pairs, &study::PointPair::isTradeOff),
+                           SpokenCount(pairs.size(), "point"),
+                           Where(*first->variant, m_comparison.free),
+                           AnswerComparison(both).brief);
+    }
+
+    Part Extremes() const
+    {
+        if (m_sorted.size() < 2)
+        {
+            return {};
+        }
+        const auto row = [this](const std::string& name, const study::PointPair& pair) {
+            const auto& [count, ratio, low, high] = pair.ratio;
+            const bool hasInterval = count > 1 && std::isfinite(high);
+            return std::vector{
+                name,
+                ThreeDigits(ratio) +
+                    (hasInterval
+                         ? " (" + output::SpanText(ThreeDigits(low), ThreeDigits(high)) + ")"
+                         : ""),
+                fmt::format(
+                    "{}, {}", pair.variant->number.value_or(0), pair.baseline->number.value_or(0)),
+                Where(*pair.variant, m_comparison.free)};
+        };
+        return ColumnsPart({{m_own + " / " + m_baseline, "ratio", "points", "at"},
+                            row("lowest", *m_sorted.front()),
+                            row("highest", *m_sorted.back())},
+                           4);
+    }
+
+    Part BreakEvens() const
+    {
+        const auto& all = m_variant.breakEvens;
+        if (all.empty())
+        {
+            return {};
+        }
+        const auto along = m_comparison.along.value();
+        auto rest = m_comparison.free;
+        std::erase(rest, along);
+        Rows rows = {{"break-even " + ParameterName(m_comparison.sweep, along),
+                      "between",
+                      "better below it",
+                      rest.empty() ? "" : "at"}};
+        for (std::size_t i = 0; i < std::min(all.size(), MAX_BREAK_EVEN_ROWS); ++i)
+        {
+            rows.push_back({BreakEvenText(m_comparison, all[i]),
+                            ParameterValue(*all[i].before, along) + " and " +
+                                ParameterValue(*all[i].after, along),
+                            all[i].isVariantBetterBefore ? m_own : m_baseline,
+                            Where(*all[i].before, rest)});
+        }
+        const auto more = all.size() + 1 - rows.size();
+        return ColumnsPart(rows, 4, more > 0 ? fmt::format("... and {} more in --json", more) : "");
     }
 
   private:
-    void Add(SweepCase one,
-             const std::vector<study::Contender>& all,
-             const study::DecidingMetric& by)
+    /// "route=proxy", or only the value if the parameter has no name.
+    std::string NameOfSide(const study::ReportedPoint& point) const
     {
-        const auto isComparable = [&all](const study::Contender& each) {
-            return !each.runs.begin()->second.facts.version.empty() &&
-                   study::HaveSameLoad(all.front().runs, each.runs);
-        };
-        if (all.size() < 2 || (!by && !std::ranges::all_of(all, isComparable)))
-        {
-            return;
-        }
-        one.answer = AnswerComparison(all, by);
-        one.mark = all.back().mark;
-        for (const auto& metric : m_curves)
-        {
-            one.curves.emplace_back(
-                all.size() == 2 ? study::ContrastOf(all[0].runs, all[1].runs, metric).outcome
-                                : study::Contrast::NOT_COMPARABLE,
-                MetricValue(metric, all[1].runs) + " instead of " +
-                    MetricValue(metric, all[0].runs));
-        }
-        m_cases.push_back(std::move(one));
+        const auto parameter = m_comparison.compared.parameter;
+        return ParameterName(m_comparison.sweep, parameter).empty()
+                   ? ParameterValue(point, parameter)
+                   : Where(point, {parameter});
     }
 
-    /// "reads=1 to 9, leader=e2"
-    std::string Place(const SweepCase& first, const SweepCase& last) const
+    std::string Where(const study::ReportedPoint& point,
+                      const std::vector<std::size_t>& parameters) const
     {
-        return fmt::format("{}={}{}",
-                           m_axis,
-                           output::SpanText(first.value, last.value),
-                           first.rest.empty() ? "" : ", " + first.rest);
+        return ChoiceText(m_comparison.sweep, point, parameters);
     }
 
-    /// Of the first metric that has any: between the nearest values at which the variants clearly differ.
-    std::vector<std::string> Crossovers() const
-    {
-        std::vector<std::string> sentences;
-        for (std::size_t i = 0; m_isNumeric && i < m_curves.size() && sentences.empty(); ++i)
-        {
-            const SweepCase* last = nullptr;
-            for (const auto& next : m_cases)
-            {
-                const auto& [outcome, values] = next.curves[i];
-                if (outcome != study::Contrast::BETTER && outcome != study::Contrast::WORSE)
-                {
-                    continue;
-                }
-                if (last != nullptr && last->rest == next.rest && last->curves[i].first != outcome)
-                {
-                    sentences.push_back(
-                        fmt::format("Crossover at {}: {}, {} {} at {}, but {} at {}.",
-                                    Place(*last, next),
-                                    next.mark,
-                                    m_curves[i].clause,
-                                    last->curves[i].second,
-                                    last->value,
-                                    values,
-                                    next.value));
-                }
-                last = &next;
-            }
-        }
-        return 2 * sentences.size() > MOST_STRETCHES ? std::vector<std::string>() : sentences;
-    }
-
-    std::vector<std::string> Verdicts() const
-    {
-        std::map<std::string, std::size_t> counts;
-        std::vector<std::string> stretches;
-        for (auto first = m_cases.begin(), end = first; first != m_cases.end(); first = end)
-        {
-            end = std::find_if(first + 1, m_cases.end(), [&](const SweepCase& each) {
-                return !m_isNumeric || each.rest != first->rest ||
-                       each.answer.brief != first->answer.brief;
-            });
-            counts[first->answer.brief] += end - first;
-            stretches.push_back(
-                fmt::format("- At {}, {}.", Place(*first, end[-1]), first->answer.brief));
-        }
-        const auto& last = m_cases.back();
-        if (counts.size() == 1)
-        {
-            const auto& example = last.answer.headline.sentence;
-            return {fmt::format("{}{}, {}.",
-                                last.rest.empty() ? "At every " + m_axis : "In every case",
-                                m_isComplete ? "" : " that has results",
-                                last.answer.brief),
-                    fmt::format(
-                        "{} (at {}).", example.substr(0, example.size() - 1), Place(last, last)),
-                    last.answer.headline.why};
-        }
-        if (stretches.size() > MOST_STRETCHES)
-        {
-            stretches.clear();
-            for (const auto& [brief, count] : counts)
-            {
-                stretches.push_back(
-                    fmt::format("- In {} of {} cases, {}.", count, m_cases.size(), brief));
-            }
-        }
-        const bool isSame = std::ranges::all_of(m_cases, [&last](const SweepCase& each) {
-            return each.answer.kind == last.answer.kind &&
-                   each.answer.unbeaten == last.answer.unbeaten;
-        });
-        stretches.insert(stretches.begin(),
-                         fmt::format("The verdict {} with {}.",
-                                     isSame ? "stays the same, but its reasons change" : "changes",
-                                     last.rest.empty() ? m_axis : "the other parameters"));
-        return stretches;
-    }
-
-    std::vector<study::MetricInfo> m_curves;
-    std::string m_axis; //!< Empty if there is no other parameter.
-    bool m_isNumeric = false;
-    bool m_isComplete = false;
-    std::vector<SweepCase> m_cases;
+    const study::SweepComparison& m_comparison;
+    const study::VariantPairs& m_variant;
+    std::string m_own;
+    std::string m_baseline;
+    std::vector<const study::PointPair*> m_sorted;
 };
+
+nlohmann::ordered_json
+ConditionsJson(const study::SweepComparison& comparison, const study::ReportedPoint& point)
+{
+    auto json = nlohmann::ordered_json::object();
+    for (const auto parameter : comparison.free)
+    {
+        json[comparison.sweep.parameters[parameter]] = point.values[parameter];
+    }
+    return json;
+}
+
+nlohmann::ordered_json
+VariantJson(const study::SweepComparison& comparison, const study::VariantPairs& variant)
+{
+    nlohmann::ordered_json json = {
+        {"value", variant.pairs.front().variant->values[comparison.compared.parameter]},
+        {"points", variant.pairs.size()},
+        {"better", variant.Count(study::Contrast::BETTER)},
+        {"worse", variant.Count(study::Contrast::WORSE)},
+        {"trade_offs", std::ranges::count_if(variant.pairs, &study::PointPair::isTradeOff)},
+        {"ratio", nullptr},
+        {"break_even", nlohmann::ordered_json::array()}};
+    if (const auto sorted = variant.ByRatio(); !sorted.empty())
+    {
+        json["ratio"]["median"] = SixDecimals(variant.MedianRatio());
+        for (const auto& [name, pair] :
+             {std::pair("lowest", sorted.front()), std::pair("highest", sorted.back())})
+        {
+            json["ratio"][name] = {{"value", SixDecimals(pair->ratio.estimate)},
+                                   {"point", pair->variant->number.value_or(0)},
+                                   {"at", ConditionsJson(comparison, *pair->variant)}};
+        }
+    }
+    for (const auto& even : variant.breakEvens)
+    {
+        auto at = ConditionsJson(comparison, *even.before);
+        at[comparison.sweep.parameters[comparison.along.value()]] = SixDecimals(even.x);
+        json["break_even"].push_back(
+            {{"at", at}, {"better_below", even.isVariantBetterBefore ? "variant" : "baseline"}});
+    }
+    return json;
+}
 
 } // namespace
 
-std::optional<Headline>
-SweepVerdict(const study::ReportedSweep& sweep,
-             std::size_t parameter,
-             const study::DecidingMetric& by)
+Headline
+SweepVerdict(const study::SweepComparison& comparison)
 {
-    return SweepCases(study::InWrittenOrder(sweep), parameter, by).Tell();
+    std::vector<std::string> lines;
+    for (const auto& variant : comparison.variants)
+    {
+        const VariantWords words(comparison, variant);
+        lines.insert(lines.end(),
+                     {words.Winners(), words.Ratios(), words.Incomparable(), words.TradeOffs()});
+    }
+    const auto first = std::exchange(lines.front(), "");
+    return {first, output::Join(lines, "\n")};
+}
+
+std::string
+VerdictTitle(const study::SweepComparison& comparison)
+{
+    if (comparison.variants.size() != 1)
+    {
+        return "";
+    }
+    const auto& variant = comparison.variants.front();
+    const VariantWords words(comparison, variant);
+    if (words.RatioSpan().empty())
+    {
+        return words.Winners();
+    }
+    return fmt::format("{} The ratio is {}, with a median of {}.",
+                       words.Winners(),
+                       words.RatioSpan(),
+                       ThreeDigits(variant.MedianRatio()));
+}
+
+std::vector<Part>
+VerdictTables(const study::SweepComparison& comparison)
+{
+    std::vector<Part> parts;
+    for (const auto& variant : comparison.variants)
+    {
+        const VariantWords words(comparison, variant);
+        parts.insert(parts.end(), {words.Extremes(), words.BreakEvens()});
+    }
+    return parts;
+}
+
+std::string
+BreakEvenText(const study::SweepComparison& comparison, const study::BreakEven& even)
+{
+    const auto along = comparison.along.value();
+    const auto [unit, perCell] = UnitOfParameter(comparison.sweep, along);
+    const double gap =
+        even.after->values[along].get<double>() - even.before->values[along].get<double>();
+    constexpr double STEPS_IN_GAP = 2.5; // at least
+    const double step = std::pow(10, std::floor(std::log10(gap * perCell / STEPS_IN_GAP)));
+    return TrimmedNumber(std::round(even.x * perCell / step) * step, 9) +
+           (unit.empty() || unit.starts_with('/') ? "" : " ") + unit;
+}
+
+nlohmann::ordered_json
+VerdictJson(const study::SweepComparison& comparison)
+{
+    const auto parameter = comparison.compared.parameter;
+    nlohmann::ordered_json json = {
+        {"parameter", comparison.sweep.parameters[parameter]},
+        {"baseline", comparison.variants.front().pairs.front().baseline->values[parameter]},
+        {"metric", comparison.metric.name}};
+    for (const auto& variant : comparison.variants)
+    {
+        json["variants"].push_back(VariantJson(comparison, variant));
+    }
+    return json;
 }
 
 } // namespace etcdlab::report

@@ -1,19 +1,27 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The verdict on a sweep's variants under each choice of its other parameters, and where it changes.
+// A comparison within a sweep in words, as tables and as JSON.
 #pragma once
 
-#include "analysis/results/numbers/headline.h"
-#include "analysis/study/sweep/sweep-metrics.h"
-
-#include <optional>
+#include "analysis/report/parts.h"
+#include "analysis/study/sweep/sweep-comparison.h"
 
 namespace etcdlab::report
 {
 
-/// There is none if the variants have different loads, or if the file lacks the summaries of their runs.
-/// A point at which a run failed takes no part. @param parameter its values are the variants
-std::optional<Headline> SweepVerdict(const study::ReportedSweep& sweep,
-                                     std::size_t parameter,
-                                     const study::DecidingMetric& by = {});
+/// Where each side is better, the range and the median of the ratio, and where other metrics disagree.
+/// It needs a variant.
+Headline SweepVerdict(const study::SweepComparison& comparison);
+
+/// The same in at most two short sentences, as the title of a figure.
+std::string VerdictTitle(const study::SweepComparison& comparison);
+
+/// The extremes of the ratio with their points, and the break-even points.
+std::vector<Part> VerdictTables(const study::SweepComparison& comparison);
+
+/// "410 ms", with as many digits as the distance between its two points supports.
+std::string BreakEvenText(const study::SweepComparison& comparison, const study::BreakEven& even);
+
+/// See docs/reference/sweep-files.md.
+nlohmann::ordered_json VerdictJson(const study::SweepComparison& comparison);
 
 } // namespace etcdlab::report

@@ -121,6 +121,28 @@ BottleneckOf(const RunResult& result)
     return leader == result.utilization.end() ? *busiest : *leader;
 }
 
+Utilization
+BottleneckOfKubernetes(const RunResult& result)
+{
+    const auto& history = result.kubernetes.value().history;
+    auto all = result.utilization;
+    for (const auto& [node, share] : history.cpuUtilization)
+    {
+        all.push_back({API_SERVER_CPU, node, share});
+    }
+    auto busiest = all.empty() ? Utilization() : std::ranges::max(all, {}, &Utilization::share);
+    if (busiest.share >= SATURATED)
+    {
+        return busiest;
+    }
+    // Seats also run out when etcd is slow, so they come last.
+    const auto full = std::ranges::find_if(
+        history.priorityLevels, [](const auto& level) { return level.second.rejected > 0; });
+    return result.lossBound.value_or(result.fsyncBound.value_or(
+        full == history.priorityLevels.end() ? busiest
+                                             : Utilization{PRIORITY_LEVEL, full->first, 1}));
+}
+
 std::vector<std::string>
 LaggingMembers(const RunResult& result)
 {

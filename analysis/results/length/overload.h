@@ -16,6 +16,9 @@ namespace etcdlab
 inline constexpr const char* ONE_CONNECTION = "connection";
 /// Likewise: a member applies entries on one core, and none during a backend commit.
 inline constexpr const char* APPLY_LOOP = "apply";
+/// Likewise, with Kubernetes.
+inline constexpr const char* API_SERVER_CPU = "api-server-cpu";
+inline constexpr const char* PRIORITY_LEVEL = "priority-level";
 
 /// A resource that is busier is saturated. This is our own convention.
 inline constexpr double SATURATED = 0.85;
@@ -37,6 +40,9 @@ std::optional<Overload> FindOverload(const Scenario& scenario, const RunResult& 
 
 /// What limits an overloaded cluster: its busiest resource, or else packet loss, its fsyncs, an apply loop or a flow-control window.
 Utilization BottleneckOf(const RunResult& result);
+
+/// The same with Kubernetes, also if it keeps up: the busiest part of etcd or of the API servers.
+Utilization BottleneckOfKubernetes(const RunResult& result);
 
 /// The members that ended far behind the quorum. No commit waited for them,
 /// so they delay only their own clients.

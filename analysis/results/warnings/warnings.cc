@@ -349,6 +349,14 @@ BottleneckText(const Utilization& bottleneck, const std::string& leader)
         return "one client connection or watch stream of " + at +
                ", which can use only one CPU core (" + busy;
     }
+    if (resource == API_SERVER_CPU)
+    {
+        return "the CPU of the API server on " + at + " (" + busy;
+    }
+    if (resource == PRIORITY_LEVEL)
+    {
+        return "the seats of the API servers' priority level " + at;
+    }
     if (resource == APPLY_LOOP)
     {
         return "the apply loop of " + at +

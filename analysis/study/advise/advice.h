@@ -3,6 +3,7 @@
 #pragma once
 
 #include "analysis/study/metrics/verdict.h"
+#include "analysis/study/topology/placements.h"
 
 #include <algorithm>
 #include <chrono>
@@ -46,15 +47,6 @@ struct LossFigures
     /// The mean time until the control plane works again, in seconds, if that was simulated.
     std::optional<double> KubernetesOutage() const;
 };
-
-/// The heartbeat interval that etcd's tuning guide asks for: a round trip, in whole milliseconds, and at
-/// least the default. The election timeout is ten times as long.
-inline Duration
-GuideHeartbeat(Duration longestRtt)
-{
-    return std::max<Duration>(std::chrono::milliseconds(100),
-                              std::chrono::ceil<std::chrono::milliseconds>(longestRtt));
-}
 
 /// The timers that etcd's tuning guide asks for, and the longest round trip that they have to suit.
 struct TimerFacts

@@ -5,10 +5,12 @@
 #include "analysis/output/text.h"
 #include "analysis/results/summary.h"
 #include "analysis/study/advise/choice-trials.h"
+#include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/points.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/round-trips.h"
 #include "model/base/contains.h"
+#include "model/base/json-text.h"
 #include "model/base/nearest.h"
 #include "model/workload/request-record.h"
 
@@ -129,6 +131,17 @@ SimulateChoices(std::vector<Choice>& choices,
     }
 }
 
+Scenario
+ReadChoice(const SweepPlan& plan, const SweepPoint& point, const std::vector<std::string>& settings)
+{
+    if (point.scenario.empty() && !point.topology)
+    {
+        return ReadScenarioFile(plan.scenario, settings); // Its errors have their lines.
+    }
+    const auto base = EncodeJson(FlattenedScenario(plan.scenario, plan.scenario));
+    return ReadScenarioText(plan.ScenarioText(base, point), plan.scenario.string(), settings);
+}
+
 Alternatives
 AlternativesOfPlan(const AdviseOptions& options)
 {
@@ -138,7 +151,7 @@ AlternativesOfPlan(const AdviseOptions& options)
                 settings.insert(settings.end(), own.begin(), own.end());
                 try
                 {
-                    return {plan.DescribePoint(i), ReadScenarioFile(plan.scenario, settings)};
+                    return {plan.DescribePoint(i), ReadChoice(plan, plan.points[i], settings)};
                 }
                 catch (const InputError& error)
                 {

@@ -3,8 +3,8 @@
 
 #include "analysis/closed-form/message-sizes.h"
 #include "analysis/closed-form/scenario-form.h"
-#include "analysis/study/advise/placements.h"
 #include "analysis/study/compare/clients.h"
+#include "analysis/study/topology/placements.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/round-trips.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "analysis/study/advise/cluster.h"
-#include "analysis/study/advise/placements.h"
+#include "analysis/study/topology/placements.h"
 
 #include <functional>
 

@@ -4,7 +4,7 @@
 #include "analysis/input/line-scan.h"
 #include "analysis/input/rtt/rtt-matrix.h"
 #include "analysis/output/text.h"
-#include "analysis/study/advise/placements.h"
+#include "analysis/study/topology/placements.h"
 #include "analysis/yaml/scenario-file.h"
 #include "helper/scenario/document-format.h"
 #include "helper/scenario/read-scenario.h"

@@ -30,29 +30,6 @@ constexpr const char* NO_FAULT = "none";
 constexpr const char* PLACEMENT_HINT = "Describe the other cluster with `etcdlab init --rtt "
                                        "A-B=TIME ... -o other.yaml`, and compare the two files";
 
-/// Split at the commas outside quotes, brackets and braces.
-std::vector<std::string>
-CommaSeparated(const std::string& text)
-{
-    std::vector<std::string> items(1);
-    int depth = 0;
-    bool quoted = false;
-    for (const char c : text)
-    {
-        quoted = quoted != (c == '"');
-        depth += quoted ? 0 : int{c == '[' || c == '{'} - int{c == ']' || c == '}'};
-        if (c == ',' && depth == 0 && !quoted)
-        {
-            items.emplace_back();
-        }
-        else if (c != ' ' || !items.back().empty())
-        {
-            items.back() += c;
-        }
-    }
-    return items;
-}
-
 bool
 SetsAny(const SettingList& settings, const std::vector<std::string>& keys)
 {
@@ -402,6 +379,28 @@ Multiplied(const std::vector<Variant>& variants, const std::string& vary)
 
 } // namespace
 
+std::vector<std::string>
+CommaSeparated(const std::string& text)
+{
+    std::vector<std::string> items(1);
+    int depth = 0;
+    bool quoted = false;
+    for (const char c : text)
+    {
+        quoted = quoted != (c == '"');
+        depth += quoted ? 0 : int{c == '[' || c == '{'} - int{c == ']' || c == '}'};
+        if (c == ',' && depth == 0 && !quoted)
+        {
+            items.emplace_back();
+        }
+        else if (c != ' ' || !items.back().empty())
+        {
+            items.back() += c;
+        }
+    }
+    return items;
+}
+
 ScenarioReader
 ReaderOf(const std::string& file)
 {
@@ -450,10 +449,16 @@ Variant::Name() const
 std::vector<Variant>
 VariantsOf(const ScenarioReader& read,
            const SettingList& settings,
-           const Shorthand& shorthand,
+           Shorthand shorthand,
            const std::vector<std::string>& vary)
 {
     std::vector<Variant> variants = {{{}, settings}};
+    if (std::ranges::any_of(vary, [](const auto& each) { return each.starts_with("faults."); }))
+    {
+        // The faults must exist before their parameters can change.
+        variants[0].settings =
+            WithShorthand(read, settings, {.faults = std::exchange(shorthand.faults, {})});
+    }
     for (const auto& each : vary)
     {
         variants = Multiplied(variants, each);

@@ -64,8 +64,11 @@ struct Variant
 /// @throws InputError also if a key has no effect, or adds a node whose location is unknown
 std::vector<Variant> VariantsOf(const ScenarioReader& read,
                                 const std::vector<std::string>& settings,
-                                const Shorthand& shorthand,
+                                Shorthand shorthand,
                                 const std::vector<std::string>& vary);
+
+/// Split at the commas outside quotes, brackets and braces.
+std::vector<std::string> CommaSeparated(const std::string& text);
 
 /// A value as in --set: JSON if that keeps its spelling, and otherwise a string.
 nlohmann::ordered_json SettingJson(const std::string& value);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Finds the highest request rate that a cluster sustains, or that meets a latency target.
+// Finds the value of a setting at which a cluster stops keeping up, or stops meeting its objectives.
 #pragma once
 
-#include "analysis/results/summary.h"
-#include "analysis/study/batch/simulator.h"
+#include "analysis/study/batch/shorthand.h"
+#include "analysis/study/review/checked-value.h"
 
 #include <optional>
 #include <vector>
@@ -11,61 +11,76 @@
 namespace etcdlab::study
 {
 
-/// One rate that was simulated.
-struct LoadPoint
+/// One value that was simulated.
+struct Trial
 {
-    double offered = 0;             //!< Requests per second, of all API servers together.
-    double throughput = 0;          //!< Likewise.
+    double value = 0;      //!< See PlanValue::number. A rate is that of all API servers together.
+    std::string text = {}; //!< With its unit.
+    double throughput = 0; //!< Requests per second, of all API servers together.
     LatencyStatistics latency = {}; //!< Of all successful requests.
-    bool sustained = false;         //!< No request failed, and no backlog grew.
-    bool meetsTarget = false;       //!< It is sustained, and its p99 is within any target.
-    bool settled = true;            //!< Its latency was about the same throughout the run.
+    bool sustained = false; //!< No backlog grew, and no request failed unless there were faults.
+    std::vector<CheckedValue> checks = {}; //!< By objective.
+    bool settled = true;                   //!< Its latency was about the same throughout the run.
     Utilization busiest = {};
     std::string leader = {};
     bool needsPackets = false;          //!< See NeedsPackets.
     std::vector<Warning> warnings = {}; //!< Of its run.
     double seconds = 0;                 //!< How long its load lasted, with the warm-up.
-    bool isLong = false;                //!< Whether its run was long enough to confirm a capacity.
-    std::string error = {};             //!< The first one, if requests failed without an overload.
+    bool isLong = true;                 //!< Whether its run was long enough to confirm a limit.
+    std::string error = {};             //!< Why it is not sustained, unless it is overloaded.
 
     bool IsOverloaded() const
     {
         return !sustained && error.empty();
     }
+
+    /// Whether it is sustained, and misses no objective.
+    bool Passes() const;
 };
 
 struct Capacity
 {
+    enum Axis
+    {
+        RATE,
+        WORKERS,
+        SETTING
+    };
+
     std::string scenario;
+    Axis axis = RATE;
+    std::string key = {}; //!< As for --set.
+    std::vector<Objective> objectives = {};
+    double within = 0; //!< The search ends when `best` and `limit` differ by less than this share.
     std::size_t apiServers = 0;
-    std::optional<Duration> target = {}; //!< For the p99.
-    std::vector<LoadPoint> curve = {};   //!< By rate.
-    /// The highest rate that meets the target, below all that miss it.
-    std::optional<LoadPoint> best = {};
-    /// The lowest that misses it; none if the search ended before one.
-    std::optional<LoadPoint> limit = {};
-    bool confirmed = false;                     //!< Whether `best` held in a long run.
-    Utilization bottleneck = {};                //!< At `limit`, or at `best` without one.
+    std::vector<Trial> curve = {}; //!< By value.
+    /// At the first change of the result, the value that passes. Without a change, the highest if all pass.
+    std::optional<Trial> best = {};
+    /// Its neighbour that fails. Without a change, the lowest if all fail.
+    std::optional<Trial> limit = {};
     std::vector<std::string> freeOfCharge = {}; //!< See RunFacts.
-    std::string transport = {};                 //!< Of all runs.
-    /// If several leaders were tried: the rate with each, beginning with this one, which is the lowest.
+    std::string transport = {};                 //!< Of the last run.
+    /// If a rate was sought with several leaders: that with each, beginning with this one, the lowest.
     std::vector<std::pair<double, std::string>> byLeader = {};
+
+    /// At `limit`, or at `best` without one.
+    const Utilization& Bottleneck() const;
+
+    /// Whether the result changes at most once along the curve.
+    bool IsMonotonic() const;
 };
 
-/// The search ends when the two rates that bound the capacity differ by less than this share.
-inline constexpr double CAPACITY_WITHIN = 0.06;
+struct CapacityQuestion
+{
+    std::string label; //!< Of the scenario, for messages.
+    ScenarioReader read;
+    std::vector<std::string> settings = {};
+    /// KEY or KEY=FROM..TO. Empty: the request rate, or with Kubernetes the number of workers.
+    std::string vary = {};
+    std::vector<std::string> objectives = {}; //!< As for --objective.
+};
 
-/**
- * Simulate the scenario's requests at rising rates, and narrow down where it stops keeping up.
- *
- * It searches with each possible leader, and returns the lowest capacity.
- *
- * @param label of the scenario, for messages
- * @throws InputError if it has faults, a Kubernetes cluster or logged requests
- */
-Capacity FindCapacity(const Scenario& scenario,
-                      const std::string& label,
-                      std::optional<Duration> target,
-                      const Simulator& simulator);
+/// A value passes only if it does with every possible leader. @throws InputError
+Capacity FindCapacity(const CapacityQuestion& question, const Repeater& repeater);
 
 } // namespace etcdlab::study

@@ -12,9 +12,7 @@
 namespace etcdlab::study
 {
 
-/// The repetitions of a comparison. With five, a t-interval is less than twice as wide as with very many.
-inline constexpr std::uint64_t DEFAULT_REPLICATIONS = 5;
-/// The repetitions if those leave a verdict open. They miss a successor that wins a third of the
+/// The repetitions if DEFAULT_REPLICATIONS leave a verdict open. They miss a successor that wins a third of the
 /// elections with a probability of 0.03 %, instead of 13 %.
 inline constexpr std::uint64_t REPLICATIONS_IF_OPEN = 20;
 

@@ -66,6 +66,10 @@ class MetricReader
             return failed ? std::optional(Reading{.unbounded = Unbounded::FAILED, .severity = 1})
                           : std::nullopt;
         }
+        if (*value == FAILED_LATENCY)
+        {
+            return Reading{.unbounded = Unbounded::FAILED, .severity = 1};
+        }
         switch (metric.source)
         {
         case MetricSource::EXACT:

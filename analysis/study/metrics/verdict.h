@@ -15,6 +15,9 @@
 namespace etcdlab::study
 {
 
+/// The repetitions of a comparison. With five, a t-interval is less than twice as wide as with very many.
+inline constexpr std::uint64_t DEFAULT_REPLICATIONS = 5;
+
 /// A variant against a baseline in one metric.
 struct Contrast
 {

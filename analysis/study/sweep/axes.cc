@@ -2,6 +2,8 @@
 #include "analysis/study/sweep/axes.h"
 
 #include "analysis/study/sweep/plan-value.h"
+#include "analysis/study/sweep/topology-axes.h"
+#include "model/base/contains.h"
 
 #include <boost/random/mersenne_twister.hpp>
 #include <boost/random/sobol.hpp>
@@ -180,6 +182,25 @@ Sample(const PlanReader& axis, const std::string& kind)
     return table;
 }
 
+AxisTable
+SettingsAxis(const PlanReader& axis, const std::string& kind)
+{
+    if (kind == "latin_hypercube" || kind == "sobol" || kind == "saltelli")
+    {
+        return Sample(axis, kind);
+    }
+    axis.Known({kind});
+    if (kind == "list")
+    {
+        return List(axis);
+    }
+    if (kind == "variants")
+    {
+        return Variants(axis.Object(kind));
+    }
+    return kind == "grid" ? Grid(axis.Object(kind)) : Zip(axis.Object(kind));
+}
+
 } // namespace
 
 UnitPoints
@@ -262,31 +283,27 @@ ReadSettings(const PlanReader& settings)
 }
 
 AxisTable
-ReadAxis(const PlanReader& axis)
+ReadAxis(const PlanReader& axis, SweepPlan& plan)
 {
-    static const std::vector<std::string> KINDS = {
-        "grid", "zip", "list", "variants", "latin_hypercube", "sobol", "saltelli"};
-    std::string kind;
-    for (const auto& each : KINDS)
-    {
-        kind = axis.Has(each) && kind.empty() ? each : kind;
-    }
-    if (kind.empty())
+    auto kinds = TopologyAxes();
+    kinds.insert(kinds.begin(),
+                 {"grid", "zip", "list", "variants", "latin_hypercube", "sobol", "saltelli"});
+    const auto kind =
+        std::ranges::find_if(kinds, [&axis](const auto& each) { return axis.Has(each); });
+    if (kind == kinds.end())
     {
         const auto& keys = axis.Here();
         axis.Fail("",
                   keys.empty() ? "expected an axis, found an empty object"
-                               : Unknown("axis", keys.begin().key(), KINDS));
+                               : Unknown("axis", keys.begin().key(), kinds));
     }
-    if (kind == "latin_hypercube" || kind == "sobol" || kind == "saltelli")
+    if (Contains(TopologyAxes(), *kind))
     {
-        return Sample(axis, kind);
+        return ReadTopologies(axis, *kind, plan);
     }
-    axis.Known({kind});
-    return kind == "grid"   ? Grid(axis.Object(kind))
-           : kind == "zip"  ? Zip(axis.Object(kind))
-           : kind == "list" ? List(axis)
-                            : Variants(axis.Object(kind));
+    auto table = SettingsAxis(axis, *kind);
+    LoadScenarios(axis, table, plan);
+    return table;
 }
 
 } // namespace etcdlab::study

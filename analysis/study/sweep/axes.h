@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -43,20 +44,25 @@ struct AxisTable
     struct Row
     {
         std::vector<std::optional<PlanValue>> values; //!< by parameter
-        PathSettings further;   //!< for a variant's name: the settings that it stands for
-        bool isVariant = false; //!< Whether its only value is such a name.
+        PathSettings further;      //!< for a variant's name: the settings that it stands for
+        bool isVariant = false;    //!< Whether its values are names, and never expressions.
+        std::string scenario = {}; //!< See SweepPoint.
+        std::shared_ptr<const std::string> topology = {}; //!< See SweepPoint.
     };
 
     std::vector<std::string> parameters;
     std::vector<Row> rows;
     std::uint64_t saltelliSamples = 0; //!< 0 if it is no Saltelli design
+    std::size_t properties = 0;        //!< So many of the last parameters describe its topologies.
 };
 
 /// The largest number of points in a plan.
 inline constexpr std::uint64_t MOST_POINTS = 1'000'000;
 
-/// Read one element of `axes`. @throws InputError
-AxisTable ReadAxis(const PlanReader& axis);
+struct SweepPlan;
+
+/// Read one element of `axes`. The files that it names are added to the plan's inputs. @throws InputError
+AxisTable ReadAxis(const PlanReader& axis, SweepPlan& plan);
 
 /// The keys and values of a `settings` object.
 PathSettings ReadSettings(const PlanReader& settings);

@@ -208,4 +208,67 @@ AddCdfs(const ReportedSweep& sweep,
     }
 }
 
+void
+AddComparisonCdfs(const SweepComparison& comparison, output::SweepPlot& figure)
+{
+    const auto& sweep = comparison.sweep;
+    auto& choice = figure.choice;
+    choice.x = choice.cdf;
+    PlotAxes axes{.free = FreeParameters(sweep), .lines = {comparison.compared.parameter}};
+    for (const auto& name : choice.panels)
+    {
+        axes.panels.push_back(FindParameter(sweep, name));
+    }
+    const bool isRatio = choice.baseline.value().isRatio;
+    std::vector<CdfSample> samples;
+    std::size_t points = 0;
+    std::size_t shown = 0;
+    for (const auto& variant : comparison.variants)
+    {
+        for (const auto& pair : variant.pairs)
+        {
+            ++points;
+            const auto& value = isRatio ? pair.ratio : pair.difference;
+            if (value.count == 0)
+            {
+                continue;
+            }
+            ++shown;
+            auto row = RowOfPoint(sweep, *pair.variant, axes);
+            row.metric = choice.x;
+            const auto add = [&](const std::vector<double>& values) {
+                auto& sample = SampleFor(samples, row, "");
+                sample.values.insert(sample.values.end(), values.begin(), values.end());
+                sample.row.runs += value.count;
+            };
+            const auto& first = variant.pairs.front();
+            const bool hasLeaders =
+                isRatio && comparison.variants.size() == 1 && !first.ratiosByLeader.empty();
+            if (hasLeaders)
+            {
+                row.line = "mean over the leaders";
+                row.parameters["leaders"] = "mean";
+            }
+            add({value.estimate});
+            if (hasLeaders && !pair.ratiosByLeader.empty())
+            {
+                row.line = "each leader";
+                row.parameters["leaders"] = "each";
+                add(pair.ratiosByLeader);
+            }
+        }
+    }
+    for (auto& sample : samples)
+    {
+        AddSteps(sample, figure.rows);
+    }
+    if (shown < points)
+    {
+        figure.caveats.push_back(
+            fmt::format("no value at {} of {}", points - shown, SpokenCount(points, "point")));
+        figure.warnings.push_back("There is " + figure.caveats.back() +
+                                  ", because a result is unbounded or the baseline's is zero.");
+    }
+}
+
 } // namespace etcdlab::study

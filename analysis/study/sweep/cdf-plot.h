@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Empirical distributions in a sweep: of a metric over the runs, or of the latency of their requests.
+// Empirical distributions in a sweep: of a metric over the runs, of a ratio over the points, or of the
+// latency of requests.
 #pragma once
 
 #include "analysis/output/figure.h"
-#include "analysis/study/sweep/reported-sweep.h"
+#include "analysis/study/sweep/sweep-comparison.h"
 #include "model/workload/request-record.h"
 
 #include <functional>
@@ -29,5 +30,9 @@ void AddCdfs(const ReportedSweep& sweep,
              const KeptRequests& requests,
              const std::set<std::string>& operations,
              output::SweepPlot& figure);
+
+/// Add the CDF of each variant's ratio or difference over its points. The only variant's ratios with
+/// single leaders get a second line.
+void AddComparisonCdfs(const SweepComparison& comparison, output::SweepPlot& figure);
 
 } // namespace etcdlab::study

@@ -126,7 +126,11 @@ NameColumns(const PlanReader& root, SweepPlan& plan)
             }
         }
         auto& parameter = plan.parameters[i];
-        const auto column = ColumnName(parameter.name, GiveOneKind(values));
+        auto column = ColumnName(parameter.name, GiveOneKind(values));
+        if (column == "scenario") // every table has that column, for a hash
+        {
+            column += "_name";
+        }
         GiveOneUnit(values);
         if (Contains(taken, column))
         {

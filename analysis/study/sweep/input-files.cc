@@ -53,13 +53,20 @@ MayNameFile(const std::string& text)
         [&](const char* key) { return text.find(key) != std::string::npos; });
 }
 
+/// The key in InputFiles of the files that a point's scenario names.
+std::string
+ScenarioSource(const SweepPoint& point)
+{
+    return point.scenario.empty() ? "" : "scenario=" + point.scenario;
+}
+
 } // namespace
 
 nlohmann::json
-FlattenedScenario(const std::filesystem::path& file)
+FlattenedScenario(const std::filesystem::path& file, const std::filesystem::path& label)
 {
     auto document = LoadLayers(file);
-    const auto directory = std::filesystem::absolute(file).parent_path();
+    const auto directory = std::filesystem::absolute(label).parent_path();
     for (const auto& [pointer, path] : FileSettingsIn(document))
     {
         auto& name = document.value.at(nlohmann::json::json_pointer(pointer));
@@ -71,6 +78,14 @@ FlattenedScenario(const std::filesystem::path& file)
                        .lexically_normal()
                        .lexically_relative(directory.lexically_normal())
                        .string();
+        }
+    }
+    if (const auto links = document.value.find("links"); links != document.value.end())
+    {
+        for (auto link = links->begin(); link != links->end();)
+        {
+            // null removed a link of an extended scenario
+            link = link->is_null() && links->is_object() ? links->erase(link) : std::next(link);
         }
     }
     return document.value;
@@ -85,9 +100,14 @@ HashInputFiles(const SweepPlan& plan,
     {
         return {};
     }
-    std::set<std::string> sources = {""};
+    std::map<std::string, std::string> scenarios;
+    std::set<std::string> sources;
     for (const auto& point : points)
     {
+        if (const auto source = ScenarioSource(point); sources.insert(source).second)
+        {
+            scenarios[source] = plan.ScenarioText(scenario, point);
+        }
         std::ranges::copy_if(point.settings, std::inserter(sources, sources.end()), MayNameFile);
     }
     InputFiles files;
@@ -95,8 +115,10 @@ HashInputFiles(const SweepPlan& plan,
     {
         try
         {
-            auto document = LoadLayers(source.empty() ? scenario : "{}", plan.scenario.string());
-            if (!source.empty())
+            const bool isSetting = !scenarios.contains(source);
+            auto document =
+                LoadLayers(isSetting ? "{}" : scenarios.at(source), plan.scenario.string());
+            if (isSetting)
             {
                 ApplySetting(document, source);
             }
@@ -145,7 +167,7 @@ std::string
 FileHashesOf(const SweepPlan& plan, std::size_t point)
 {
     auto sources = plan.points.at(point).settings;
-    sources.emplace_back();
+    sources.push_back(ScenarioSource(plan.points[point]));
     std::set<std::string> hashes;
     for (const auto& source : sources)
     {

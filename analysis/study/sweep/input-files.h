@@ -9,8 +9,9 @@
 namespace etcdlab::study
 {
 
-/// A scenario with everything it extends. Inherited names of files become relative to this file.
-nlohmann::json FlattenedScenario(const std::filesystem::path& file);
+/// A scenario with everything it extends. @param label the names of files become relative to it
+nlohmann::json FlattenedScenario(const std::filesystem::path& file,
+                                 const std::filesystem::path& label);
 
 /// Read the files of some of a plan's points. Missing files and built-in profiles are omitted.
 /// @param scenario the text that all points change; empty: it is not known, and neither are they

@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/plan-value.h"
 
 #include "analysis/input/setting-step.h"
+#include "analysis/study/batch/shorthand.h"
 #include "analysis/study/sweep/axes.h"
 #include "model/base/json-text.h"
 #include "model/base/units.h"
@@ -80,6 +81,12 @@ ListedValues(const PlanReader& reader, const std::string& key)
 }
 
 } // namespace
+
+PlanValue
+ValueOfSetting(const std::string& text)
+{
+    return ValueOf(SettingJson(text));
+}
 
 PlanValue
 ValueOfText(std::string_view text)
@@ -262,6 +269,19 @@ PlanRange::At(double u) const
                         step);
 }
 
+std::vector<PlanValue>
+PlanRange::Spread(std::uint64_t count) const
+{
+    std::vector<PlanValue> all;
+    for (std::uint64_t i = 0; i < count; ++i)
+    {
+        all.push_back(At(static_cast<double>(i) / static_cast<double>(count - 1)));
+    }
+    all.front() = low; // exactly as they were written
+    all.back() = high;
+    return all;
+}
+
 PlanRange
 ReadRangeEnds(const PlanReader& reader, const std::string& key)
 {
@@ -312,15 +332,7 @@ ReadValues(const PlanReader& reader, const std::string& key)
     const auto object = reader.Object(key);
     object.Known({"from", "to", "count", "scale"});
     const auto range = ReadRangeEnds(object, key);
-    const auto count = object.Count("count", 2, MOST_POINTS);
-    std::vector<PlanValue> values;
-    for (std::uint64_t i = 0; i < count; ++i)
-    {
-        values.push_back(range.At(static_cast<double>(i) / static_cast<double>(count - 1)));
-    }
-    values.front() = range.low; // exactly as in the plan
-    values.back() = range.high;
-    return values;
+    return range.Spread(object.Count("count", 2, MOST_POINTS));
 }
 
 PlanRange

@@ -43,6 +43,8 @@ struct PlanValue
 /// Read a value. A text that is a quantity becomes one: "20ms", "1Gbps", "4KiB", "0.1%".
 PlanValue ValueOf(const nlohmann::json& json);
 PlanValue ValueOfText(std::string_view text);
+/// The same for a value as --set takes it, which can also be a plain number.
+PlanValue ValueOfSetting(const std::string& text);
 
 /// Make a quantity from a number in the kind's unit. Durations, data rates, sizes and packets are
 /// rounded to whole units, durations from 1 ms on to microseconds, the others to nine significant
@@ -73,6 +75,9 @@ struct PlanRange
 
     /// @param u from 0 to 1; 1 itself only for ranges
     PlanValue At(double u) const;
+
+    /// So many values at equal distances, including both ends. @param count at least 2
+    std::vector<PlanValue> Spread(std::uint64_t count) const;
 };
 
 /// Read "from", "to" and "scale" of an object. @param key the setting that they are values of

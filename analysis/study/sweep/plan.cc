@@ -6,6 +6,7 @@
 #include "analysis/study/metrics/metric-table.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/points.h"
+#include "analysis/study/sweep/topology-axes.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
 #include "model/base/units.h"
@@ -53,6 +54,10 @@ WrittenParameters(const ParsedDocument& plan)
         for (const auto& key : WrittenKeys(plan, axis))
         {
             add(Below(axis, key));
+            if (Contains(TopologyAxes(), key))
+            {
+                std::ranges::copy(TopologyParameters(), std::back_inserter(names));
+            }
         }
     }
     add("/derived");
@@ -251,7 +256,7 @@ CheckSeeds(const PlanReader& root, const SweepPlan& plan)
 
 /// The part of a plan that decides on the runs' numbers. The rest may change between sessions.
 std::string
-DesignText(Json plan)
+DesignText(Json plan, const Json& inputs)
 {
     for (const char* key : {"$schema",
                             "description",
@@ -260,9 +265,14 @@ DesignText(Json plan)
                             "until",
                             "limits",
                             "metrics",
+                            "compare",
                             "keep"})
     {
         plan.erase(key);
+    }
+    if (!inputs.empty())
+    {
+        plan["inputs"] = inputs;
     }
     return EncodeJson(plan);
 }
@@ -281,7 +291,7 @@ ReadReplications(const PlanReader& root, SweepPlan& plan)
 }
 
 SweepPlan
-ReadSweepPlan(std::string_view text, const std::string& label)
+ReadSweepPlan(std::string_view text, const std::string& label, const Json& inputs)
 {
     const auto written = ParsePlan(text, label);
     const auto& document = written.document;
@@ -294,6 +304,7 @@ ReadSweepPlan(std::string_view text, const std::string& label)
                 "derived",
                 "where",
                 "metrics",
+                "compare",
                 "keep",
                 "replications",
                 "until",
@@ -302,7 +313,11 @@ ReadSweepPlan(std::string_view text, const std::string& label)
                 "limits"});
     SweepPlan plan;
     plan.description = root.Has("description") ? root.Text("description") : "";
-    plan.scenario = root.ScenarioFile("scenario");
+    plan.inputs = inputs;
+    plan.hasScenario = root.Has("scenario");
+    plan.scenario = plan.hasScenario ? root.ScenarioFile("scenario")
+                                     : std::filesystem::path(label).replace_filename("topology");
+    plan.compare = root.Has("compare") ? root.Text("compare") : "";
     // A sweep's file keeps the text without its name, so the text itself must show its format.
     plan.text = (written.isYaml && !IsYaml(text) ? "---\n" : "") + std::string(text);
     plan.metrics = ReadMetrics(root, written);
@@ -315,12 +330,19 @@ ReadSweepPlan(std::string_view text, const std::string& label)
         ReadLimits(root.Object("limits"), plan);
     }
     MakePoints(root, plan);
+    const auto needsScenario = [](const SweepPoint& point) {
+        return point.scenario.empty() && !point.topology;
+    };
+    if (std::ranges::any_of(plan.points, needsScenario))
+    {
+        root.Get("scenario"); // fails if it is missing
+    }
     CheckSeeds(root, plan);
     if (plan.saltelliSamples == 0) // its points follow the order of the names
     {
         OrderParameters(plan, &SweepParameter::name, WrittenParameters(written));
     }
-    plan.design = DesignText(document.value);
+    plan.design = DesignText(document.value, plan.inputs);
     return plan;
 }
 
@@ -348,12 +370,21 @@ SweepPlan::SeedOf(std::size_t point, std::uint64_t replication) const
 }
 
 std::string
+SweepPlan::ScenarioText(const std::string& base, const SweepPoint& point) const
+{
+    const auto own = point.scenario.empty()
+                         ? base
+                         : EncodeJson(inputs.at("scenarios").at(point.scenario).at("scenario"));
+    return point.topology ? WithTopology(own, *point.topology) : own;
+}
+
+std::string
 SweepPlan::DescribePoint(std::size_t point) const
 {
     std::vector<std::string> words;
     for (std::size_t i = 0; i < parameters.size(); ++i)
     {
-        if (const auto& value = points[point].values[i])
+        if (const auto& value = points[point].values[i]; value && !parameters[i].IsProperty())
         {
             words.push_back(parameters[i].name + "=" + value->text);
         }

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -24,6 +25,13 @@ struct SweepParameter
     std::string name;     //!< a scenario's path, or a variable of the plan, "$asymmetry"
     std::string column;   //!< its name in tables, "links_api_e1_rtt_ms"
     bool derived = false; //!< calculated from other parameters
+    /// Whether it identifies a generated topology or, if it is derived, is a property of any topology.
+    bool generated = false;
+
+    bool IsProperty() const
+    {
+        return derived && generated;
+    }
 };
 
 /// A figure that each run's row contains.
@@ -42,6 +50,10 @@ struct SweepPoint
 {
     std::vector<std::optional<PlanValue>> values; //!< by parameter; empty: the scenario's own value
     std::vector<std::string> settings; //!< the point's changes to the scenario, as for --set
+    /// The name of a scenario in SweepPlan::inputs that takes the place of the plan's; empty: none.
+    std::string scenario = {};
+    /// The JSON of a generated topology that takes the place of the scenario's; may be nullptr.
+    std::shared_ptr<const std::string> topology = {};
 };
 
 /// A point has enough replications when the confidence interval of a metric's mean is this small.
@@ -84,6 +96,12 @@ struct SweepPlan
     /// Whether the file keeps a short form of each run's summary, for metrics that come later.
     bool keepsFigures = true;
     InputFiles files = {}; //!< See input-files.h.
+    /// The "scenarios" and "tables" that its axes name. The design includes them, so that a sweep's
+    /// file has its points without them.
+    nlohmann::json inputs = nlohmann::json::object();
+    /// Whether `scenario` is a file. Otherwise the axes have the topologies, and the rest is default.
+    bool hasScenario = true;
+    std::string compare = {}; //!< PARAMETER[=BASELINE], see sweep-comparison.h; empty: none
 
     /**
      * The seed of a run. With common random numbers, replication r has the same seed at every
@@ -92,46 +110,28 @@ struct SweepPlan
      */
     std::uint64_t SeedOf(std::size_t point, std::uint64_t replication) const;
 
+    /// The text to which a point's settings apply. @param base that of the plan's scenario
+    std::string ScenarioText(const std::string& base, const SweepPoint& point) const;
+
     /// "leader=e2, links.api-e1.rtt=20ms"
     std::string DescribePoint(std::size_t point) const;
 };
 
 /**
- * Read a plan, in JSON or YAML, and compute its points:
- *
- *     {
- *       "description": "…",
- *       "scenario": "../baseline.json",
- *       "settings": { "workload.count": 100 },
- *       "axes": [
- *         { "grid": { "leader": ["e1", "e2"], "delay_factor": { "from": 0.5, "to": 2, "count": 4, "scale": "log" } } },
- *         { "zip": { "$far": ["100ms", "200ms"], "client.balancer": ["pinned", "round-robin"] } },
- *         { "list": [{ "member.disk": "hdd" }, { "member.disk": "ssd", "member.cpu": "1ms" }] },
- *         { "variants": { "$route": { "direct": {}, "proxy": { "proxy.target_policy": "leader" } } } },
- *         { "latin_hypercube": { "links.api-e1.rtt": { "from": "1ms", "to": "300ms" } }, "samples": 50, "seed": 1 },
- *         { "sobol": { … }, "samples": 63 },
- *         { "saltelli": { … }, "samples": 256 }
- *       ],
- *       "derived": { "links.api-e3.rtt": "2 * $far" },
- *       "where": "links.api-e1.rtt <= $far",
- *       "metrics": { "put_mean_ms": "write_mean_ms", "put_p95_ms": "/latency_ms/put/all/p95" },
- *       "keep": ["requests"],
- *       "replications": 200,
- *       "until": { "metric": "put_mean_ms", "within": "2%", "confidence": 0.95, "at_least": 20 },
- *       "common_random_numbers": true,
- *       "seed": 1,
- *       "limits": { "time": "60s", "memory": "500MB" }
- *     }
+ * Read a plan, in JSON or YAML, and compute its points. docs/reference/plans.md has the format.
  *
  * The points are all combinations of the axes' rows, without those for which `where` is false. The
  * last axis changes fastest, and within a grid the parameter whose name comes last. Parameters and
  * metrics stand in the order of the text. A setting with a variable is an expression (expression.h).
- * The scenario's path is relative to the plan's directory.
+ * Paths are relative to the plan's directory.
  *
  * @param label the file's name, for messages
+ * @param inputs see SweepPlan. Those that it lacks are read from their files
  * @throws InputError
  */
-SweepPlan ReadSweepPlan(std::string_view text, const std::string& label);
+SweepPlan ReadSweepPlan(std::string_view text,
+                        const std::string& label,
+                        const nlohmann::json& inputs = nlohmann::json::object());
 
 /// The labels of a `variants` axis in the order of the plan's text. Its points are in alphabetical order.
 std::vector<std::string> WrittenVariants(const SweepPlan& plan, const std::string& variable);

@@ -163,8 +163,9 @@ ChooseAxes(const ReportedSweep& sweep, const output::PlotChoice& choice, const s
         }));
     }
     std::erase_if(free, [&](auto parameter) {
-        return sweep.sampled.contains(parameter) && IsNumericParameter(sweep, parameter) &&
-               values(parameter) > FEW_LINES;
+        return sweep.generated.contains(parameter) ||
+               (sweep.sampled.contains(parameter) && IsNumericParameter(sweep, parameter) &&
+                values(parameter) > FEW_LINES);
     });
     for (const auto& name : choice.panels)
     {
@@ -198,6 +199,27 @@ std::string
 ChoiceWords(const ReportedSweep& sweep, const ReportedPoint& point, std::size_t parameter)
 {
     return ValueWords(sweep, point, parameter, FreeParameters(sweep));
+}
+
+double
+LabelParameter(const ReportedSweep& sweep, std::size_t parameter, output::SweepPlot& figure)
+{
+    const auto [unit, perCell] = UnitOfParameter(sweep, parameter);
+    if (!unit.empty())
+    {
+        auto name = ColumnName(ParameterName(sweep, parameter), PlanValue::Kind::NUMBER);
+        std::ranges::replace(name, '_', ' ');
+        figure.labels[sweep.parameters[parameter]] = {name, unit};
+    }
+    return perCell;
+}
+
+PairedInterval
+PlainMean(const ReportedPoint& point, std::size_t metric)
+{
+    const auto [count, mean, halfWidth] = MetricAt(point, metric);
+    const double half = count > 1 ? halfWidth : 0;
+    return {count, mean, mean - half, mean + half};
 }
 
 output::PlotRow

@@ -40,7 +40,7 @@ struct PlotAxes
 /**
  * By default, x is the numeric parameter with the most values. Of two or more other parameters, the
  * one with the fewest values makes the panels, unless several metrics do. More join it while there
- * are too many lines. Sampled numbers make neither lines nor panels.
+ * are too many lines. Sampled numbers and generated topologies make neither lines nor panels.
  *
  * @param x the name of PlotAxes::x; empty: the default
  */
@@ -52,6 +52,12 @@ PlotAxes ChooseAxes(const ReportedSweep& sweep,
 std::string ChoiceWords(const ReportedSweep& sweep,
                         const ReportedPoint& point,
                         std::size_t parameter);
+
+/// Label a parameter's column with the unit of the plan. @return see SweepPlot::xScale
+double LabelParameter(const ReportedSweep& sweep, std::size_t parameter, output::SweepPlot& figure);
+
+/// The mean of a metric at a point, with its interval.
+PairedInterval PlainMean(const ReportedPoint& point, std::size_t metric);
 
 /// A row with the point's panel, line, x and parameters.
 output::PlotRow RowOfPoint(const ReportedSweep& sweep,

@@ -4,7 +4,6 @@
 #include "analysis/output/text.h"
 #include "analysis/results/numbers/headline.h"
 #include "analysis/study/sweep/plot-axes.h"
-#include "model/base/errors.h"
 
 #include <algorithm>
 #include <cmath>
@@ -12,46 +11,46 @@
 namespace etcdlab::study
 {
 
+ComparedParameter
+FindBaseline(const ReportedSweep& sweep, const output::PlotBaseline& baseline)
+{
+    return FindCompared(sweep, baseline.parameter + "=" + baseline.value);
+}
+
+std::string
+ComparisonWords(const ReportedSweep& sweep, const output::PlotBaseline& baseline)
+{
+    const auto compared = FindBaseline(sweep, baseline);
+    const auto wordsOf = [&](bool isBaseline) {
+        const auto point = std::ranges::find(
+            sweep.points, isBaseline, [&](const auto& each) { return compared.IsBaseline(each); });
+        return ChoiceWords(sweep, *point, compared.parameter);
+    };
+    if (DistinctValues(sweep, compared.parameter).size() == 2)
+    {
+        return wordsOf(false) + (baseline.isRatio ? " / " : " − ") + wordsOf(true);
+    }
+    return (baseline.isRatio ? "ratio to " : "difference from ") + wordsOf(true);
+}
+
 BaselinePoints::BaselinePoints(ReportedSweep& sweep, const output::PlotBaseline& baseline)
-    : m_parameter(FindParameter(sweep, baseline.parameter)),
-      m_derived(sweep.derived),
+    : m_compared(FindBaseline(sweep, baseline)),
       m_isRatio(baseline.isRatio)
 {
-    const auto cell = FindValue(sweep, baseline.parameter, baseline.value);
-    const auto isBaseline = [&](const ReportedPoint& point) {
-        return ValueText(point.values[m_parameter]) == cell;
-    };
     for (const auto& point : sweep.points)
     {
-        if (isBaseline(point))
+        if (m_compared.IsBaseline(point))
         {
-            m_points.emplace(OtherValues(point), point);
+            m_points.emplace(m_compared.ConditionsAt(point), point);
         }
     }
-    m_words = ChoiceWords(sweep, *std::ranges::find_if(sweep.points, isBaseline), m_parameter);
-    std::erase_if(sweep.points, isBaseline);
-    const auto isPaired = [this](const auto& point) {
-        return m_points.contains(OtherValues(point));
-    };
-    if (std::ranges::none_of(sweep.points, isPaired))
-    {
-        throw InputError(
-            fmt::format("expected points that differ from one with {}={} only in {}, found "
-                        "none. To compare groups of settings, name them in a `variants` axis",
-                        baseline.parameter,
-                        baseline.value,
-                        baseline.parameter));
-    }
-    const bool isOne = DistinctValues(sweep, m_parameter).size() == 1;
-    m_words = isOne ? ChoiceWords(sweep, sweep.points.front(), m_parameter) +
-                          (m_isRatio ? " / " : " − ") + m_words
-                    : (m_isRatio ? "ratio to " : "difference from ") + m_words;
+    std::erase_if(sweep.points, [this](const auto& point) { return m_compared.IsBaseline(point); });
 }
 
 PairedInterval
 BaselinePoints::Compare(const ReportedPoint& point, std::size_t metric)
 {
-    const auto found = m_points.find(OtherValues(point));
+    const auto found = m_points.find(m_compared.ConditionsAt(point));
     if (found == m_points.end())
     {
         return {};
@@ -123,20 +122,6 @@ BaselinePoints::Describe(std::size_t points, output::SweepPlot& figure) const
                                   ", because the baseline varies too much. Add replications.");
         figure.caveats.push_back(text);
     }
-}
-
-std::vector<nlohmann::json>
-BaselinePoints::OtherValues(const ReportedPoint& point) const
-{
-    std::vector<nlohmann::json> values;
-    for (std::size_t i = 0; i < point.values.size(); ++i)
-    {
-        if (i != m_parameter && !m_derived.contains(i))
-        {
-            values.push_back(point.values[i]);
-        }
-    }
-    return values;
 }
 
 } // namespace etcdlab::study

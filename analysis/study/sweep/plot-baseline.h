@@ -3,24 +3,22 @@
 #pragma once
 
 #include "analysis/output/figure.h"
-#include "analysis/study/metrics/paired-interval.h"
-#include "analysis/study/sweep/reported-sweep.h"
+#include "analysis/study/sweep/sweep-comparison.h"
 
 namespace etcdlab::study
 {
 
+/// @throws InputError if no other point differs from one of the baseline's only in its parameter
+ComparedParameter FindBaseline(const ReportedSweep& sweep, const output::PlotBaseline& baseline);
+
+/// "direct / proxy", or "ratio to proxy" if the parameter has several other values.
+std::string ComparisonWords(const ReportedSweep& sweep, const output::PlotBaseline& baseline);
+
 class BaselinePoints
 {
   public:
-    /// Take the baseline's points out of the sweep.
-    /// @throws InputError if no other point differs from one of them only in its parameter
+    /// Take the baseline's points out of the sweep. @throws as FindBaseline
     BaselinePoints(ReportedSweep& sweep, const output::PlotBaseline& baseline);
-
-    /// "direct / proxy"
-    const std::string& Words() const
-    {
-        return m_words;
-    }
 
     PairedInterval Compare(const ReportedPoint& point, std::size_t metric);
 
@@ -28,14 +26,10 @@ class BaselinePoints
     void Describe(std::size_t points, output::SweepPlot& figure) const;
 
   private:
-    std::vector<nlohmann::json> OtherValues(const ReportedPoint& point) const;
-
-    std::size_t m_parameter;
-    std::set<std::size_t> m_derived;
+    ComparedParameter m_compared;
     bool m_isRatio;
     bool m_hasUnpairedRuns = false;
-    std::string m_words;
-    std::map<std::vector<nlohmann::json>, ReportedPoint> m_points; //!< By OtherValues.
+    std::map<std::vector<nlohmann::json>, ReportedPoint> m_points; //!< By their conditions.
 };
 
 } // namespace etcdlab::study

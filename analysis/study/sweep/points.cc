@@ -4,6 +4,7 @@
 #include "analysis/study/sweep/axes.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/formula.h"
+#include "analysis/study/sweep/topology-axes.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
@@ -122,7 +123,12 @@ class PointMaker
     {
         if (m_root.Has("settings"))
         {
-            m_settings = ReadSettings(m_root.Object("settings"));
+            const auto settings = m_root.Object("settings");
+            if (settings.Has(SCENARIO_SETTING))
+            {
+                settings.Fail(SCENARIO_SETTING, "expected it next to \"settings\", or in an axis");
+            }
+            m_settings = ReadSettings(settings);
         }
         ReadTables();
         ReadExpressions();
@@ -165,11 +171,7 @@ class PointMaker
         std::uint64_t points = 1;
         for (std::size_t i = 0; i < axes.size(); ++i)
         {
-            m_tables.push_back(ReadAxis(m_root.Element("axes", i)));
-            for (const auto& name : m_tables.back().parameters)
-            {
-                AddParameter(name, "axes");
-            }
+            AddParameters(m_tables.emplace_back(ReadAxis(m_root.Element("axes", i), m_plan)));
             points *= m_tables.back().rows.size();
             if (points > MOST_POINTS)
             {
@@ -186,6 +188,18 @@ class PointMaker
                         "expected a Saltelli design to be the only axis, without \"where\"");
                 }
             }
+        }
+    }
+
+    void AddParameters(const AxisTable& table)
+    {
+        for (std::size_t i = 0; i < table.parameters.size(); ++i)
+        {
+            AddParameter(table.parameters[i], "axes");
+            auto& added = m_plan.parameters.back();
+            added.derived = i + table.properties >= table.parameters.size();
+            added.generated =
+                added.derived || (table.rows.front().topology && IdentifiesTopology(added.name));
         }
     }
 
@@ -387,6 +401,11 @@ class PointMaker
         PlanValues values;
         std::vector<Setting> settings; // in the order in which they are made
         const auto add = [&](const std::string& name, const PlanValue& value, bool varies) {
+            if (name == SCENARIO_SETTING)
+            {
+                values.Set(name, value);
+                return;
+            }
             const bool calculated = value.kind == PlanValue::Kind::TEXT && HasVariable(value);
             const auto* formula = calculated ? &FormulaOf(name, value.text) : nullptr;
             settings.push_back({name, &value, formula, varies});
@@ -403,10 +422,12 @@ class PointMaker
         for (const auto* row : rows)
         {
             addAll(row->further);
+            point.scenario = row->scenario.empty() ? point.scenario : row->scenario;
+            point.topology = row->topology ? row->topology : point.topology;
             for (const auto& value : row->values)
             {
                 const auto& name = m_plan.parameters[parameter++].name;
-                if (row->isVariant)
+                if (value && row->isVariant)
                 {
                     values.Set(name, *value); // a label is never an expression
                 }

@@ -72,6 +72,8 @@ struct ReportedSweep
         {}; //!< By parameter: see WrittenVariants.
     /// Reads the summaries that a point's successful runs kept, by replication. It may be unset.
     std::function<std::map<std::uint64_t, Summary>(const ReportedPoint&)> summariesAt = {};
+    std::set<std::size_t> generated = {}; //!< Parameters that identify generated topologies.
+    std::string compare = {};             //!< See SweepPlan.
 };
 
 /// What the file has, such as "2 of 4 points", if it lacks some of its plan; otherwise empty.

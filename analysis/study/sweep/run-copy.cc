@@ -31,7 +31,8 @@ IdentityOf(const SweepPlan& plan, const std::string& scenario, std::size_t point
         {
             return output::HashOf(EncodeJson(Json(settings)));
         }
-        auto read = ReadScenarioText(scenario, plan.scenario.string(), settings);
+        auto read = ReadScenarioText(
+            plan.ScenarioText(scenario, plan.points[point]), plan.scenario.string(), settings);
         read.description.clear();
         read.readerNotes.clear();
         return output::HashOf(EffectiveScenario(read) + FileHashesOf(plan, point));
@@ -46,9 +47,9 @@ std::string
 WrittenIdentityOf(const SweepPlan& plan, const std::string& scenario, std::size_t point)
 {
     const auto files = FileHashesOf(plan, point);
-    return files.empty()
-               ? ""
-               : output::HashOf(scenario + output::Join(plan.points[point].settings, "\n") + files);
+    return files.empty() ? ""
+                         : output::HashOf(plan.ScenarioText(scenario, plan.points[point]) +
+                                          output::Join(plan.points[point].settings, "\n") + files);
 }
 
 RunReader::RunReader(const Database& database,

@@ -5,6 +5,7 @@
 #include "analysis/stored/own-program.h"
 #include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/missing-runs.h"
+#include "analysis/study/sweep/stored-sweep.h"
 #include "analysis/study/sweep/sweep-tables.h"
 #include "model/base/errors.h"
 #include "model/base/json-text.h"
@@ -92,7 +93,8 @@ SweepIn(const Database& database, const std::filesystem::path& file)
                          "expected its plan as the next argument, because files of etcdlab " +
                              BuildOf(database) + " do not contain their plan");
     }
-    Sweep sweep{ReadSweepPlan(text, file.string()), SweepMetadata(database, "base")};
+    Sweep sweep{ReadSweepPlan(text, file.string(), StoredInputs(database)),
+                SweepMetadata(database, "base")};
     sweep.plan.scenario = SweepMetadata(database, "scenario_file");
     AddInputFiles(sweep.plan, sweep.scenario);
     return sweep;

@@ -230,6 +230,13 @@ ReadKeptFile(const Database& database,
 
 } // namespace
 
+Json
+StoredInputs(const Database& database)
+{
+    const auto design = TryDecodeJson(SweepMetadata(database, "design"));
+    return design.is_object() ? design.value("inputs", Json::object()) : Json::object();
+}
+
 std::optional<SweepPlan>
 StoredPlan(const Database& database)
 {
@@ -242,10 +249,14 @@ StoredPlan(const Database& database)
     try
     {
         const auto document = ParseDocument(plan.design, "design");
+        plan.inputs = StoredInputs(database);
         MakePoints(PlanReader(document, ""), plan);
         if (!plan.text.empty()) // since 0.5.0
         {
-            ReadReplications(PlanReader(ParsePlan(plan.text, "plan").document, ""), plan);
+            const auto written = ParsePlan(plan.text, "plan").document;
+            const PlanReader root(written, "");
+            ReadReplications(root, plan);
+            plan.compare = root.Has("compare") ? root.Text("compare") : "";
         }
     }
     catch (const InputError&)
@@ -272,6 +283,7 @@ AddStoredDesign(const Database& database, ReportedSweep& sweep)
     }
     const auto& plan = *stored;
     sweep.planned = plan.points.size();
+    sweep.compare = plan.compare;
     const auto schedule = StoredSchedule(database, plan);
     sweep.missingRuns = schedule.Known() - schedule.Ended();
     sweep.outdatedRuns = OutdatedRuns(database, plan);
@@ -282,7 +294,11 @@ AddStoredDesign(const Database& database, ReportedSweep& sweep)
         {
             sweep.sampled.insert(sweep.names.size());
         }
-        if (parameter.name.starts_with('$') && !plan.text.empty())
+        if (parameter.generated && !parameter.derived)
+        {
+            sweep.generated.insert(sweep.names.size());
+        }
+        else if (parameter.name.starts_with('$') && !plan.text.empty())
         {
             sweep.variants[sweep.names.size()] = WrittenVariants(plan, parameter.name);
         }

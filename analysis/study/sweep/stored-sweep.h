@@ -13,6 +13,9 @@
 namespace etcdlab::study
 {
 
+/// See SweepPlan::inputs.
+nlohmann::json StoredInputs(const Database& database);
+
 /// The points, seeds and metrics of a file, in the order of its columns. Nothing if this version
 /// refuses its design.
 std::optional<SweepPlan> StoredPlan(const Database& database);

@@ -8,7 +8,6 @@
 #include "model/base/contains.h"
 
 #include <algorithm>
-#include <tuple>
 
 namespace etcdlab::study
 {
@@ -47,13 +46,21 @@ EnsureColumn(ReportedSweep& sweep, const std::string& name)
         known.insert(known.begin(), sweep.metrics.begin(), sweep.metrics.end());
         throw InputError(Unknown("metric", name, known));
     }
-    const auto metric = MetricNamed(name, true);
+    return AddColumn(sweep, MetricNamed(name, true));
+}
+
+std::size_t
+AddColumn(ReportedSweep& sweep, const MetricInfo& metric)
+{
+    const auto column = sweep.metrics.size();
+    sweep.metrics.push_back(metric.name);
+    sweep.paths.push_back(metric.path);
     for (auto& point : sweep.points)
     {
-        const auto runs = RunsAt(sweep, point);
         auto& values = point.metrics.emplace_back();
         auto& replications = point.replications.emplace_back();
         point.requests.push_back(0);
+        const auto runs = RunsAt(sweep, point);
         for (const auto& [replication, run] : runs)
         {
             const auto found = run.byPath.find(metric.path);
@@ -63,16 +70,14 @@ EnsureColumn(ReportedSweep& sweep, const std::string& name)
             }
             if (IsLastingTime(metric, found->second))
             {
-                ++point.lasting[sweep.metrics.size()];
+                ++point.lasting[column];
                 continue;
             }
             values.push_back(found->second.value);
             replications.push_back(replication);
         }
     }
-    sweep.metrics.push_back(name);
-    sweep.paths.push_back(metric.path);
-    return sweep.metrics.size() - 1;
+    return column;
 }
 
 Runs
@@ -102,38 +107,34 @@ RunsAt(const ReportedSweep& sweep, const ReportedPoint& point)
 }
 
 std::vector<std::size_t>
+VaryingParameters(const ReportedSweep& sweep)
+{
+    auto varying = FreeParameters(sweep);
+    for (const auto parameter : sweep.sampled)
+    {
+        if (!std::ranges::contains(varying, parameter) &&
+            DistinctValues(sweep, parameter).size() > 1)
+        {
+            varying.push_back(parameter);
+        }
+    }
+    return varying;
+}
+
+std::vector<std::size_t>
 IndependentParameters(const ReportedSweep& sweep)
 {
     std::vector<std::size_t> independent;
-    for (const auto parameter : FreeParameters(sweep))
+    for (const auto parameter : VaryingParameters(sweep))
     {
-        if (std::ranges::none_of(independent,
-                                 [&](auto other) { return Determines(sweep, other, parameter); }))
+        if (sweep.sampled.contains(parameter) || std::ranges::none_of(independent, [&](auto other) {
+                return Determines(sweep, other, parameter);
+            }))
         {
             independent.push_back(parameter);
         }
     }
     return independent;
-}
-
-std::optional<std::size_t>
-VariantParameter(const ReportedSweep& sweep)
-{
-    constexpr std::size_t MOST_VARIANTS = 25; // each meets each, and a sentence may name them all
-    auto parameters = IndependentParameters(sweep);
-    std::erase_if(parameters, [&sweep](std::size_t each) {
-        return DistinctValues(sweep, each).size() > MOST_VARIANTS;
-    });
-    if (parameters.empty() || !sweep.sampled.empty())
-    {
-        return std::nullopt;
-    }
-    return std::ranges::min(parameters, {}, [&sweep](auto each) {
-        const auto name = ParameterName(sweep, each);
-        return std::tuple(name.starts_with(VARIED_FAULT) || name.starts_with("workload."),
-                          IsNumericParameter(sweep, each),
-                          DistinctValues(sweep, each).size());
-    });
 }
 
 std::vector<Contender>

@@ -18,15 +18,17 @@ MetricGroups GroupsOfColumns(const ReportedSweep& sweep,
 /// @throws InputError with the most similar name
 std::size_t EnsureColumn(ReportedSweep& sweep, const std::string& name);
 
+/// Add a column from the summaries that the runs kept. @return its number
+std::size_t AddColumn(ReportedSweep& sweep, const MetricInfo& metric);
+
 /// Its columns, and all metrics of the summaries that its runs kept.
 Runs RunsAt(const ReportedSweep& sweep, const ReportedPoint& point);
 
-/// The free parameters, without those that change together with an earlier one.
-std::vector<std::size_t> IndependentParameters(const ReportedSweep& sweep);
+/// The free parameters, and all sampled ones: no draw follows from another.
+std::vector<std::size_t> VaryingParameters(const ReportedSweep& sweep);
 
-/// The parameter whose values are the variants of a verdict: the others are the conditions under which
-/// they are compared. A design comes before a fault or a load, a category before a number, and few values before many.
-std::optional<std::size_t> VariantParameter(const ReportedSweep& sweep);
+/// The free parameters, without those that change together with an earlier one and were not sampled.
+std::vector<std::size_t> IndependentParameters(const ReportedSweep& sweep);
 
 /// Points that are named after some of their parameters. Those without a result are left out.
 std::vector<Contender> ContendersAt(const ReportedSweep& sweep,

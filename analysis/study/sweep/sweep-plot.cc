@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/results/numbers/headline.h"
 #include "analysis/results/warnings/warnings.h"
+#include "analysis/study/sweep/map-plot.h"
 #include "analysis/study/sweep/plot-axes.h"
 #include "analysis/study/sweep/plot-baseline.h"
 #include "analysis/study/sweep/sweep-view.h"
@@ -36,30 +37,26 @@ DefaultMetric(const ReportedSweep& sweep, const std::string& x)
     return sweep.metrics.front();
 }
 
-PairedInterval
-PlainMean(const ReportedPoint& point, std::size_t metric)
+/// Whether the points differ in more than the figure shows, so that no line should join them.
+bool
+IsScattered(const ReportedSweep& sweep)
 {
-    const auto [count, mean, halfWidth] = MetricAt(point, metric);
-    const double half = count > 1 ? halfWidth : 0;
-    return {count, mean, mean - half, mean + half};
+    return std::ranges::any_of(sweep.sampled,
+                               [&](auto each) { return IsNumericParameter(sweep, each); }) ||
+           std::ranges::any_of(sweep.generated,
+                               [&](auto each) { return DistinctValues(sweep, each).size() > 1; });
 }
 
-/// Name the unit of a share, and the parameters that change together with one that the figure shows.
+/// Name the parameters that change together with one that the figure shows.
 void
 DescribeAxes(const ReportedSweep& sweep, const PlotAxes& axes, output::SweepPlot& figure)
 {
-    auto& choice = figure.choice;
     const auto x = axes.x.value_or(0);
-    if (choice.xLabel.empty() && choice.along.empty() && !sweep.points.empty() &&
-        IsNumericParameter(sweep, x) && ParameterValue(sweep.points.back(), x).ends_with('%'))
-    {
-        choice.xLabel = choice.x + " (fraction)";
-        std::ranges::replace(choice.xLabel, '_', ' ');
-    }
     auto shown = axes.lines;
     shown.insert(shown.end(), axes.panels.begin(), axes.panels.end());
     shown.push_back(x);
-    for (std::size_t i = 0; sweep.sampled.empty() && i < sweep.parameters.size(); ++i)
+    for (std::size_t i = 0; sweep.sampled.empty() && figure.joined && i < sweep.parameters.size();
+         ++i)
     {
         const auto with =
             std::ranges::find_if(shown, [&](auto each) { return Determines(sweep, each, i); });
@@ -90,18 +87,17 @@ AddMeans(ReportedSweep sweep, output::SweepPlot& figure)
     std::optional<BaselinePoints> baseline;
     if (choice.baseline)
     {
-        figure.comparison = baseline.emplace(sweep, *choice.baseline).Words();
+        baseline.emplace(sweep, *choice.baseline);
         along = along.empty() && FreeParameters(sweep).empty() ? choice.baseline->parameter : along;
     }
     const auto axes = ChooseAxes(sweep, choice, along);
     const auto parameter = axes.x.value_or(0);
     along = sweep.parameters[parameter];
+    figure.joined = !IsScattered(sweep);
     DescribeAxes(sweep, axes, figure);
     const auto xs = ValueTexts(sweep, parameter);
     figure.words =
         isMetricOnX || IsNumericParameter(sweep, parameter) ? std::vector<std::string>() : xs;
-    figure.joined = std::ranges::none_of(
-        sweep.sampled, [&](auto each) { return IsNumericParameter(sweep, each); });
     for (const auto& name : choice.metrics)
     {
         const auto metric = FindMetric(sweep, name);
@@ -120,10 +116,7 @@ AddMeans(ReportedSweep sweep, output::SweepPlot& figure)
             row.order = static_cast<std::size_t>(std::ranges::find(xs, row.x) - xs.begin());
             row.x = isMetricOnX ? ValueText(x.estimate) : row.x;
             row.xHalfWidth = isMetricOnX ? x.high - x.estimate : 0;
-            row.mean = y.estimate;
-            row.low = y.low;
-            row.high = y.high;
-            row.runs = y.count;
+            row.SetValue(y.estimate, y.low, y.high, y.count);
             row.requests = point.requests[metric];
             row.metric = name;
         }
@@ -260,6 +253,66 @@ SelectsOperation(const ReportedSweep& sweep,
     return IsLatencyCdf(sweep, choice) && name == "operation" && !Contains(sweep.parameters, name);
 }
 
+/// A sweep over topologies has no natural x axis, so it shows a distribution.
+output::PlotChoice
+WithDefaults(const ReportedSweep& sweep, output::PlotChoice choice)
+{
+    if (choice.metrics.empty() && !IsLatencyCdf(sweep, choice))
+    {
+        choice.metrics = {choice.cdf.empty() ? DefaultMetric(sweep, choice.x) : choice.cdf};
+    }
+    const bool isDistribution = !sweep.generated.empty() && IsScattered(sweep) &&
+                                choice.x.empty() && choice.heatMap.empty() && choice.cdf.empty();
+    if ((isDistribution || !choice.heatMap.empty()) && choice.metrics.size() > 1)
+    {
+        throw InputError("--y", Mismatch("one metric for a CDF or a heat map", "several"));
+    }
+    choice.cdf = isDistribution ? choice.metrics.front() : choice.cdf;
+    if (choice.baseline && choice.metrics.empty())
+    {
+        throw InputError("--cdf", Mismatch("a metric to compare with the baseline", "latency"));
+    }
+    return choice;
+}
+
+void
+AddRows(const ReportedSweep& sweep,
+        const KeptRequests& requests,
+        const SweepComparison* comparison,
+        output::SweepPlot& figure)
+{
+    const auto& choice = figure.choice;
+    if (choice.cdf.empty() && choice.heatMap.empty())
+    {
+        AddMeans(sweep, figure);
+        return;
+    }
+    std::optional<SweepComparison> own;
+    if (choice.baseline && comparison == nullptr)
+    {
+        comparison = &own.emplace(ComparisonOfPlot(sweep, choice));
+    }
+    if (!choice.heatMap.empty())
+    {
+        AddHeatMaps(sweep, comparison, figure);
+        return;
+    }
+    if (comparison != nullptr)
+    {
+        AddComparisonCdfs(*comparison, figure);
+        return;
+    }
+    std::set<std::string> operations;
+    for (const auto& [name, wanted] : choice.only)
+    {
+        if (SelectsOperation(sweep, choice, name))
+        {
+            operations.insert(wanted);
+        }
+    }
+    AddCdfs(sweep, requests, operations, figure);
+}
+
 } // namespace
 
 ReportedSweep
@@ -315,27 +368,36 @@ SelectPoints(ReportedSweep sweep, const output::PlotChoice& choice)
     return sweep;
 }
 
+SweepComparison
+ComparisonOfPlot(const ReportedSweep& shown, const output::PlotChoice& choice)
+{
+    return CompareSweep(shown,
+                        FindBaseline(shown, choice.baseline.value()),
+                        FindMetric(shown, WithDefaults(shown, choice).metrics.front()));
+}
+
 output::SweepPlot
-MakePlot(const ReportedSweep& all, output::PlotChoice choice, const KeptRequests& requests)
+MakePlot(const ReportedSweep& all,
+         output::PlotChoice choice,
+         const KeptRequests& requests,
+         const SweepComparison* comparison)
 {
     const bool isLatency = IsLatencyCdf(all, choice);
     const auto sweep = SelectPoints(all, choice);
-    std::set<std::string> operations;
-    for (const auto& [name, wanted] : choice.only)
+    output::SweepPlot figure{.choice = WithDefaults(sweep, std::move(choice)),
+                             .rows = {},
+                             .panels = {},
+                             .lines = {},
+                             .words = {}};
+    if (const auto& baseline = figure.choice.baseline)
     {
-        if (SelectsOperation(all, choice, name))
-        {
-            operations.insert(wanted);
-        }
+        figure.comparison = ComparisonWords(sweep, *baseline);
     }
-    if (choice.metrics.empty() && !isLatency)
+    AddRows(sweep, requests, comparison, figure);
+    if (Contains(sweep.parameters, figure.choice.x))
     {
-        choice.metrics = {choice.cdf.empty() ? DefaultMetric(sweep, choice.x) : choice.cdf};
+        figure.xScale = LabelParameter(sweep, FindParameter(sweep, figure.choice.x), figure);
     }
-    output::SweepPlot figure{
-        .choice = std::move(choice), .rows = {}, .panels = {}, .lines = {}, .words = {}};
-    figure.choice.cdf.empty() ? AddMeans(sweep, figure)
-                              : AddCdfs(sweep, requests, operations, figure);
     if (figure.rows.empty())
     {
         const bool ok =
@@ -362,9 +424,9 @@ MakePlot(const ReportedSweep& all, output::PlotChoice choice, const KeptRequests
     ArrangeRows(figure);
     if (figure.choice.width == 0)
     {
-        constexpr double COLUMN = 85;
-        constexpr double PAGE = 175;
-        figure.choice.width = figure.panels.size() > 3 ? PAGE : COLUMN;
+        figure.choice.width = figure.panels.size() > (figure.maps.empty() ? 3 : 1)
+                                  ? output::PAGE_WIDTH_MM
+                                  : output::COLUMN_WIDTH_MM;
     }
     return figure;
 }

@@ -14,10 +14,17 @@ ReportedSweep WithColumnsFor(ReportedSweep sweep, const output::PlotChoice& choi
 /// values of one parameter are alternatives. @throws InputError
 ReportedSweep SelectPoints(ReportedSweep sweep, const output::PlotChoice& choice);
 
+/// The comparison with the figure's baseline, in its first metric. @param shown see SelectPoints
+/// @throws InputError
+SweepComparison ComparisonOfPlot(const ReportedSweep& shown, const output::PlotChoice& choice);
+
+/// A sweep over generated topologies has a CDF by default.
 /// @param requests only a CDF of latency needs them
+/// @param comparison the ComparisonOfPlot, if the caller has it already
 /// @throws InputError if the sweep has no such column, with the most similar one
 output::SweepPlot MakePlot(const ReportedSweep& sweep,
                            output::PlotChoice choice,
-                           const KeptRequests& requests = {});
+                           const KeptRequests& requests = {},
+                           const SweepComparison* comparison = nullptr);
 
 } // namespace etcdlab::study

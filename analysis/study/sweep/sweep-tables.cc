@@ -212,9 +212,10 @@ NotePlan(const Database& database, const SweepPlan& plan, const std::string& sce
         SetSweepMetadata(database, "base", scenario);
         SetSweepMetadata(database, "scenario", output::HashOf(scenario));
         SetSweepMetadata(database, "scenario_file", plan.scenario.string());
+        const auto first = plan.ScenarioText(scenario, plan.points.at(0));
         SetSweepMetadata(database,
                          "effective_scenario",
-                         EffectiveScenario(ReadScenarioText(scenario, plan.scenario.string())));
+                         EffectiveScenario(ReadScenarioText(first, plan.scenario.string())));
     }
 }
 

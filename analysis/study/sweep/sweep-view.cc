@@ -2,6 +2,7 @@
 #include "analysis/study/sweep/sweep-view.h"
 
 #include "analysis/output/text.h"
+#include "analysis/study/sweep/plan-value.h"
 
 #include <algorithm>
 
@@ -11,15 +12,7 @@ namespace etcdlab::study
 SweepView
 ViewOfMetric(const ReportedSweep& sweep, std::size_t metric)
 {
-    SweepView view{sweep, metric, ColumnMetric(sweep, metric), FreeParameters(sweep), {}};
-    for (const auto parameter : sweep.sampled) // no draw follows from another
-    {
-        if (std::ranges::count(view.free, parameter) == 0 &&
-            DistinctValues(sweep, parameter).size() > 1)
-        {
-            view.free.push_back(parameter);
-        }
-    }
+    SweepView view{sweep, metric, ColumnMetric(sweep, metric), VaryingParameters(sweep), {}};
     std::stable_sort(view.free.begin(), view.free.end(), [&](auto a, auto b) {
         return DistinctValues(sweep, a).size() > DistinctValues(sweep, b).size();
     });
@@ -102,13 +95,29 @@ ParameterValue(const ReportedPoint& point, std::size_t parameter)
     return point.texts.empty() ? ValueText(point.values[parameter]) : point.texts[parameter];
 }
 
+ParameterUnit
+UnitOfParameter(const ReportedSweep& sweep, std::size_t parameter)
+{
+    for (const auto& point : sweep.points)
+    {
+        const auto& cell = point.values[parameter];
+        const auto text = ParameterValue(point, parameter);
+        const auto unit = text.substr(text.find_last_of("0123456789 ") + 1);
+        if (cell.is_number() && cell != 0 && !unit.empty())
+        {
+            return {unit == "m" ? "min" : unit, 1 / CellOf(ValueOfText("1" + unit)).get<double>()};
+        }
+    }
+    return {};
+}
+
 std::string
-ChoiceText(const SweepView& view,
+ChoiceText(const ReportedSweep& sweep,
            const ReportedPoint& point,
            const std::vector<std::size_t>& parameters)
 {
     return output::Join(parameters, ", ", [&](const auto parameter) {
-        return ParameterName(view.sweep, parameter) + "=" + ParameterValue(point, parameter);
+        return ParameterName(sweep, parameter) + "=" + ParameterValue(point, parameter);
     });
 }
 
@@ -119,7 +128,7 @@ PointsBy(const SweepView& view, const std::vector<std::size_t>& parameters)
     std::map<std::string, std::size_t> places;
     for (const auto& point : view.sweep.points)
     {
-        const auto choice = ChoiceText(view, point, parameters);
+        const auto choice = ChoiceText(view.sweep, point, parameters);
         const auto [place, added] = places.emplace(choice, groups.size());
         if (added)
         {

@@ -47,8 +47,17 @@ std::vector<std::size_t> ParametersByShare(const SweepView& view);
 std::string ParameterName(const ReportedSweep& sweep, std::size_t parameter);
 std::string ParameterValue(const ReportedPoint& point, std::size_t parameter);
 
+/// The unit in which the plan writes a numeric parameter.
+struct ParameterUnit
+{
+    std::string name = {}; //!< "s", "%"; empty for a plain number, or if the plan is not known.
+    double perCell = 1;    //!< What 1 in the parameter's column is in that unit.
+};
+
+ParameterUnit UnitOfParameter(const ReportedSweep& sweep, std::size_t parameter);
+
 /// "leader=e2, route=round robin"
-std::string ChoiceText(const SweepView& view,
+std::string ChoiceText(const ReportedSweep& sweep,
                        const ReportedPoint& point,
                        const std::vector<std::size_t>& parameters);
 

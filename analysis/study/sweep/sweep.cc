@@ -12,6 +12,7 @@
 #include "analysis/study/leaders/every-leader.h"
 #include "analysis/study/sweep/input-files.h"
 #include "analysis/study/sweep/possible-figures.h"
+#include "analysis/study/sweep/sweep-comparison.h"
 #include "helper/scenario/checks.h"
 #include "helper/scenario/read-scenario.h"
 #include "helper/scenario/shipped.h"
@@ -155,6 +156,12 @@ CheckMetrics(const Sweep& sweep, const std::string& text, const std::string& lab
     }
 }
 
+std::string
+PipedCommand(const std::string& scenario)
+{
+    return "printf %s " + ShellWord(scenario) + " | etcdlab run /dev/stdin";
+}
+
 /// A shipped scenario is named, and a short one of one's own is in the command. Else nothing.
 std::string
 PortableCommand(const std::filesystem::path& file, nlohmann::json scenario)
@@ -169,8 +176,32 @@ PortableCommand(const std::filesystem::path& file, nlohmann::json scenario)
     scenario.emplace("name", file.stem().string());
     constexpr std::size_t LONGEST = 2000; // every row has it
     const auto text = EncodeJson(scenario);
-    return text.size() > LONGEST ? ""
-                                 : "printf %s " + ShellWord(text) + " | etcdlab run /dev/stdin";
+    return text.size() > LONGEST ? "" : PipedCommand(text);
+}
+
+/// The points without results, to check what is compared before anything runs.
+ReportedSweep
+OutlineOfPoints(const SweepPlan& plan)
+{
+    ReportedSweep outline;
+    for (const auto& [name, column, derived, generated] : plan.parameters)
+    {
+        if (derived)
+        {
+            outline.derived.insert(outline.names.size());
+        }
+        outline.parameters.push_back(column);
+        outline.names.push_back(name.substr(name.starts_with('$') ? 1 : 0));
+    }
+    for (const auto& point : plan.points)
+    {
+        auto& cells = outline.points.emplace_back().values;
+        for (const auto& value : point.values)
+        {
+            cells.push_back(value ? CellOf(*value) : nlohmann::json());
+        }
+    }
+    return outline;
 }
 
 [[noreturn]] void
@@ -210,9 +241,11 @@ Sweep::ScenarioOf(RunKey run) const
     {
         if (!lastRead || lastRead->first != run.point)
         {
+            const auto& point = plan.points.at(run.point);
             lastRead = {run.point,
-                        ReadScenarioText(
-                            scenario, plan.scenario.string(), plan.points.at(run.point).settings)};
+                        ReadScenarioText(plan.ScenarioText(scenario, point),
+                                         plan.scenario.string(),
+                                         point.settings)};
         }
         auto read = lastRead->second;
         read.seed = plan.SeedOf(run.point, run.replication);
@@ -242,7 +275,16 @@ std::string
 Sweep::CommandOf(RunKey run) const
 {
     auto line = command.empty() ? "etcdlab run " + ShellWord(plan.scenario.string()) : command;
-    for (const auto& setting : plan.points.at(run.point).settings)
+    const auto& point = plan.points.at(run.point);
+    if (point.topology)
+    {
+        line = PipedCommand(plan.ScenarioText(scenario, point));
+    }
+    else if (!point.scenario.empty())
+    {
+        line = "etcdlab run " + ShellWord(plan.inputs["scenarios"][point.scenario]["file"]);
+    }
+    for (const auto& setting : point.settings)
     {
         line += " --set " + ShellWord(setting);
     }
@@ -272,21 +314,24 @@ ReadSweepText(const std::string& text, const std::string& label)
 {
     Sweep sweep;
     sweep.plan = ReadSweepPlan(text, label);
-    ReadScenarioFile(sweep.plan.scenario, {}); // reports errors with their lines
-    // Later changes of the file only affect later sweeps.
-    auto scenario = FlattenedScenario(sweep.plan.scenario);
-    if (scenario.contains("links"))
+    auto& plan = sweep.plan;
+    auto scenario = nlohmann::json::object();
+    if (plan.hasScenario)
     {
-        auto& links = scenario["links"];
-        for (auto link = links.begin(); link != links.end();)
+        if (!plan.points.front().topology)
         {
-            link = link->is_null() ? links.erase(link)
-                                   : std::next(link); // null removed a link of an extended scenario
+            ReadScenarioFile(plan.scenario, {}); // reports errors with their lines
         }
+        // Later changes of the file only affect later sweeps.
+        scenario = FlattenedScenario(plan.scenario, plan.scenario);
     }
     sweep.scenario = EncodeJson(scenario);
-    AddInputFiles(sweep.plan, sweep.scenario);
-    sweep.command = PortableCommand(sweep.plan.scenario, scenario);
+    AddInputFiles(plan, sweep.scenario);
+    sweep.command = PortableCommand(plan.scenario, scenario);
+    if (!plan.compare.empty())
+    {
+        FindCompared(OutlineOfPoints(plan), plan.compare);
+    }
     CheckMetrics(sweep, text, label);
     return sweep;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The sweep that `etcdlab sweep SCENARIO --vary` stands for.
+// The sweep that the arguments of `etcdlab sweep` stand for.
 #pragma once
 
 #include "analysis/study/batch/shorthand.h"
@@ -12,11 +12,28 @@
 namespace etcdlab::study
 {
 
-/// A sweep with a point for each variant. Its columns are their UsualMetrics.
-/// @param file of the scenario, or the name of a built-in one  @throws InputError
-Sweep VariedSweep(const std::string& file,
-                  const std::vector<Variant>& variants,
-                  std::uint64_t replications,
-                  const std::vector<std::string>& keep = {});
+/// An option that is empty or 0 was not given.
+struct SweepArguments
+{
+    std::vector<std::string> files = {}; //!< Scenarios or one plan, as files or built-in names.
+    std::vector<std::string> vary = {};
+    std::vector<std::string> settings = {};
+    Shorthand shorthand = {};
+    std::uint64_t replications = 0;
+    std::vector<std::string> keep = {};
+    std::string compare = {};
+
+    bool IsPlan() const
+    {
+        return files.size() == 1 && vary.empty();
+    }
+};
+
+/// A sweep with a point for each scenario and variant. Its columns are their UsualMetrics.
+/// @throws InputError
+Sweep VariedSweep(const SweepArguments& arguments);
+
+/// The sweep of a plan, in which the options replace what the plan says. @throws InputError
+Sweep AmendedSweep(const SweepArguments& arguments);
 
 } // namespace etcdlab::study

@@ -19,7 +19,7 @@ def _selections(option: str, values: Mapping[str, Any] | None) -> list[str]:
 def figure_data(file: str | os.PathLike[str], y: str | Sequence[str] = (), *, x: str | None = None,
                 along: str | None = None, ratio_to: Mapping[str, Any] | None = None,
                 difference_from: Mapping[str, Any] | None = None, cdf: str | None = None,
-                only: Mapping[str, Any] | None = None) -> pandas.DataFrame:
+                heat_map: str | None = None, only: Mapping[str, Any] | None = None) -> pandas.DataFrame:
     """Return a row for each point of a figure. The arguments are the options of `etcdlab plot`.
 
     file: a sweep's database, such as `attrs["file"]` of a table from `sweep`
@@ -28,7 +28,8 @@ def figure_data(file: str | os.PathLike[str], y: str | Sequence[str] = (), *, x:
     """
     if isinstance(file, pandas.DataFrame):
         raise EtcdlabError('expected the path of a sweep file, such as runs.attrs["file"], found a data frame', 2)
-    words = [f"--{option}={value}" for option, value in (("x", x), ("along", along), ("cdf", cdf)) if value]
+    columns = {"x": x, "along": along, "cdf": cdf, "heat-map": heat_map}
+    words = [f"--{option}={value}" for option, value in columns.items() if value]
     words += [f"--y={metric}" for metric in ([y] if isinstance(y, str) else y)]
     words += _selections("ratio-to", ratio_to) + _selections("difference-from", difference_from)
     figure = json.loads(call(["plot", os.path.abspath(file), "--json", *words, *_selections("only", only)]))

@@ -21,6 +21,15 @@ from .result import Result
 Metric = str | Callable[[Result], Any]
 """The name or the path of a metric, as in plans, or a function of a run's result."""
 
+Metrics = Mapping[str, Metric] | Sequence[str]
+"""Metrics by column name, or the names of metrics, which then name their columns."""
+
+
+def _by_column(metrics: Metrics | None) -> Mapping[str, Metric]:
+    if isinstance(metrics, Mapping):
+        return metrics
+    return {name: name for name in ([metrics] if isinstance(metrics, str) else metrics or [])}
+
 
 def _opened(file: str | os.PathLike[str]) -> "contextlib.closing[sqlite3.Connection]":
     return contextlib.closing(sqlite3.connect(f"{pathlib.Path(file).resolve().as_uri()}?mode=ro", uri=True))
@@ -109,13 +118,12 @@ def _warn_of_status(file: str | os.PathLike[str], reported: set[str]) -> None:
             warnings.warn(EtcdlabWarning(warning["code"], warning["message"]), stacklevel=3)
 
 
-def load(file: str | os.PathLike[str],
-         metrics: Mapping[str, Metric] | None = None) -> pandas.DataFrame:
+def load(file: str | os.PathLike[str], metrics: Metrics | None = None) -> pandas.DataFrame:
     """Load a sweep's database, with one row per run. `attrs` has its plan, scenario, version and commit.
 
     metrics: additional columns, computed from the files that the sweep kept of each run
     """
-    runs = _read(file, {name: _function_of(metric) for name, metric in (metrics or {}).items()})
+    runs = _read(file, {name: _function_of(metric) for name, metric in _by_column(metrics).items()})
     _add_grid(runs, before="status")
     _warn_of_status(file, _warn_of(runs))
     return runs
@@ -131,7 +139,7 @@ def _progress(file: pathlib.Path, total: int, replications: int) -> Callable[[],
 
 
 def sweep(scenario: Scenario, grid: Mapping[str, Iterable[Any]] | None = None,
-          metrics: Mapping[str, Metric] | None = None,
+          metrics: Metrics | None = None,
           settings: Mapping[str, Any] | None = None, replications: int = 1, *, seed: int = 1,
           keep: Sequence[str] = ("summary", "requests"), out: str | os.PathLike[str] | None = None,
           jobs: int | None = None, progress: bool | None = None) -> pandas.DataFrame:
@@ -139,14 +147,14 @@ def sweep(scenario: Scenario, grid: Mapping[str, Iterable[Any]] | None = None,
 
     grid: lists of values, by a setting's path or by a variable such as "$distance". Without it, `scenario` is a
           plan's name or file, which has its own settings and seeds
-    metrics: the metrics, by column name
+    metrics: the names of metrics, or metrics by column name
     settings: settings for all points; a value may use the variables
     keep: the files to keep of each run, which metric functions can read
     out: the sweep's database, by default results/SCENARIO.python.db; runs that it contains are not simulated again
     progress: whether to show progress; by default it is shown in a terminal and in a notebook
     """
     options = ["--set-aside", "--allow-failed", *([f"--jobs={jobs}"] if jobs else [])]
-    metrics = metrics or {}
+    metrics = _by_column(metrics)
     if grid is None:
         if isinstance(scenario, Mapping) or settings or (replications, seed) != (1, 1):
             raise EtcdlabError("expected a grid, or a plan's name or file without settings, replications and seed", 2)

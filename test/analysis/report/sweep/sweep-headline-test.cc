@@ -31,19 +31,19 @@ RouteSentence(const std::vector<std::vector<double>>& runs)
     return report::SweepHeadline(RouteSweep(runs)).sentence;
 }
 
-TEST(SweepHeadline, SaysTheRangeAndWhatDecides)
+TEST(SweepHeadline, ComparesNoParameterUnlessItIsNamed)
 {
-    EXPECT_EQ(report::SweepHeadline(RouteSweep({{120}, {130}, {700}, {710}})).Text(),
-              "Mean write latency is 120 to 710 ms, depending mostly on rtt (one seed).\n"
-              "The minimum is at rtt=1, route=proxy; the maximum is at rtt=2, route=direct.\n");
+    const auto headline = report::SweepHeadline(RouteSweep({{120}, {130}, {700}, {710}}));
+    EXPECT_EQ(headline.sentence, "Mean write latency is 120 to 710 ms (one seed).");
+    EXPECT_TRUE(headline.why.ends_with("add --compare rtt or --compare route."));
 }
 
 TEST(SweepHeadline, NamesNoMaximumOfLatencyAmongOverloadedRuns)
 {
-    auto sweep = RouteSweep({{120}, {130}, {700}, {710}});
-    sweep.warnings["overloaded"] = 2;
+    auto sweep = RouteSweep({{120}, {710}});
+    sweep.warnings["overloaded"] = 1;
     const auto text = report::SweepHeadline(sweep).Text();
-    EXPECT_PRED_FORMAT2(testing::IsSubstring, "The minimum is at rtt=1, route=proxy.", text);
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "The minimum is at route=proxy.", text);
     EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "maximum", text);
 }
 
@@ -56,20 +56,6 @@ TEST(SweepHeadline, LeadsWithTheFirstMetricThatVaries)
         "Writes are unavailable for 100 to 300 ms"));
 }
 
-// m = 4 a + 4 b + c: of the variance, 16, 16 and 1 of 33.
-TEST(SweepHeadline, NamesTwoThatDecideTogether)
-{
-    ReportedSweep sweep{"cube", {"a", "b", "c"}, {"m"}, {}};
-    for (int i = 0; i < 8; ++i)
-    {
-        const int a = i / 4;
-        const int b = i / 2 % 2;
-        sweep.points.push_back({{a, b, i % 2}, 1, 0, {{4.0 * (a + b) + i % 2}}});
-    }
-    EXPECT_EQ(report::SweepHeadline(sweep).sentence,
-              "The value of m is 0 to 9, depending mostly on a and b (one seed).");
-}
-
 TEST(SweepHeadline, SaysWhichVariantWins)
 {
     const auto by = [](const std::vector<std::vector<double>>& runs) {
@@ -77,14 +63,46 @@ TEST(SweepHeadline, SaysWhichVariantWins)
     };
     EXPECT_EQ(by({{10}, {25}}),
               "With route=proxy, writes are faster: mean write latency is 10 ms instead of 25 ms.");
-    EXPECT_EQ(by({{30}, {10}, {40}, {20}}), "At every rtt, with route=direct, writes are faster.");
-    EXPECT_EQ(by({{10}, {40}, {30.1}, {30}}), "The verdict changes with rtt.");
-    EXPECT_EQ(by({{10}, {40}, {30.1}, {30}, {30}, {20}}),
-              "Crossover at rtt=1 to 3: with route=direct, mean write latency is 40 ms instead of "
-              "10 ms at 1, but 20 ms instead of 30 ms at 3.");
     EXPECT_EQ(
         output::PartJson(report::SweepReport(RouteSweep({{10}, {25}}), "").parts.at(0)).at("kind"),
         "bars");
+}
+
+std::string
+ComparedText(ReportedSweep sweep)
+{
+    sweep.compare = "route";
+    return report::SweepHeadline(sweep, {}, PlannedComparison(sweep)).Text();
+}
+
+TEST(SweepHeadline, GivesTheDistributionOfTheRatio)
+{
+    EXPECT_EQ(ComparedText(RouteSweep({{10}, {20}, {10}, {15}, {10}, {40}})),
+              "With route=proxy, writes are faster at all 3 points.\n"
+              "Mean write latency, healthy: the ratio of route=direct to route=proxy is 1.5 to 4, "
+              "with a median of 2.\n");
+}
+
+// The difference goes from +30 at rtt=1 to -10 at rtt=2, so it is 0 at 1.75.
+TEST(SweepHeadline, InterpolatesTheBreakEvenPoint)
+{
+    auto sweep = RouteSweep({{10}, {40}, {30}, {20}});
+    const auto comparison = CompareSweep(sweep, FindCompared(sweep, "route"));
+    EXPECT_DOUBLE_EQ(comparison.variants.at(0).breakEvens.at(0).x, 1.75);
+    EXPECT_TRUE(ComparedText(sweep).starts_with(
+        "With route=proxy, writes are faster until rtt reaches about 1.8, and with route=direct"));
+}
+
+TEST(SweepHeadline, NoiseIsNoBreakEvenPoint)
+{
+    auto sweep = RouteSweep({{9, 12}, {10, 10}, {8, 11}, {10, 10}});
+    for (auto& point : sweep.points)
+    {
+        point.replications = {{0, 1}};
+    }
+    EXPECT_TRUE(
+        CompareSweep(sweep, FindCompared(sweep, "route")).variants.at(0).breakEvens.empty());
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "does not clearly differ", ComparedText(sweep));
 }
 
 TEST(SweepHeadline, NamesNoWinnerWithoutTheOtherPrimaryMetrics)
@@ -160,18 +178,15 @@ TEST(SweepHeadline, CallsOnlyLatenciesFast)
               "The value of m is 10 to 25, depending on route (one seed).");
 }
 
-TEST(SweepHeadline, FindsASampledChoiceThatDecides)
+TEST(SweepHeadline, AttributesNothingToOneOfSeveralSampledParameters)
 {
     auto sweep = RouteSweep({});
-    sweep.paths = {"/latency_ms/linearizable_range/all/p99"};
     sweep.sampled = {0, 1};
     for (int i = 0; i < 10; ++i)
     {
         sweep.points.push_back({{i, i % 2 == 0 ? "proxy" : "direct"}, 1, 0, {{1.0 + i % 2}}});
     }
-    EXPECT_EQ(report::SweepHeadline(sweep).Text(),
-              "The p99 read latency is 1 to 2 ms, depending mostly on route (one seed).\n"
-              "This is the range of 10 sampled points; other points may lie outside it.\n");
+    EXPECT_EQ(report::SweepHeadline(sweep).Text(), "Mean write latency is 1 to 2 ms (one seed).\n");
 }
 
 } // namespace

@@ -344,7 +344,7 @@ TEST(SweepPlan, SaysWhatIsWrong)
 {
     const std::pair<std::string, std::string> mistakes[] = {
         {"[]", "p.json:1: expected an object {...}, found an empty list"},
-        {"{}", "p.json:1: expected \"scenario\", which is missing"},
+        {R"({"metrics": {"mean": "/m"}})", "p.json:1: expected \"scenario\", which is missing"},
         {R"({"scenario": "a.json"})", "p.json:1: expected \"metrics\", which is missing"},
         {R"({"scenario": "a.json", "metrics": {}})",
          "p.json:1: /metrics: expected at least one metric, found none"},
@@ -364,14 +364,14 @@ TEST(SweepPlan, SaysWhatIsWrong)
          R"(p.json:1: /metrics/m: expected ~0 or ~1 for each ~ in a JSON pointer, found "/a~2")"},
         {With(R"("axis": [])"),
          R"(p.json:1: /axis: unknown key "axis": did you mean "axes"? Known: $schema, description, scenario, settings, axes, )"
-         "derived, where, metrics, keep, replications, until, common_random_numbers, seed, limits"},
+         "derived, where, metrics, compare, keep, replications, until, common_random_numbers, seed, limits"},
         {With(R"("axes": {})"), "p.json:1: /axes: expected a list of axes, found an object"},
         {With(R"("axes": )" + nlohmann::json(std::vector<int>(101)).dump()),
          "p.json:1: /axes: expected at most 100 axes, found a list of 101"},
         {With(R"("axes": [{}])"), "p.json:1: /axes/0: expected an axis, found an empty object"},
         {With(R"("axes": [{"gird": {}}])"),
          R"(p.json:1: /axes/0: unknown axis "gird": did you mean "grid"? Known: grid, zip, list, variants, )"
-         "latin_hypercube, sobol, saltelli"},
+         "latin_hypercube, sobol, saltelli, placements, geographies"},
         {With(R"("axes": [{"grid": {}}])"),
          "p.json:1: /axes/0/grid: expected at least one parameter, found an empty object"},
         {With(R"("axes": [{"grid": {"a": []}}])"),

@@ -106,7 +106,8 @@ TEST(SweepPlot, LabelsAndNotesLeaveNothingToGuess)
         point.texts = {"1ms", "50%", point.values[2].get<std::string>(), "1"};
     }
     const auto plot = MakePlot(sweep, {.x = "loss", .panels = {"distance_ms"}, .logY = true});
-    EXPECT_EQ(plot.choice.xLabel, "loss (fraction)");
+    EXPECT_EQ(plot.AxisLabel("loss"), "loss (%)");
+    EXPECT_EQ(plot.xScale, 100);
     EXPECT_EQ(plot.lines.front(), "leader direct");
     EXPECT_EQ(
         plot.caveats,

@@ -59,10 +59,17 @@ export interface Verdict {
   sentence: string;
   why: string;
   verdict: "better" | "worse" | "trade-off" | "no difference" | "different loads"; // of B against A
-  winner: SideName | ""; // by the metric of the request, if it names one
+  winner: SideName | "";
   only_speed: boolean; // a side wins by its write latency or install time, and neither has faults or is overloaded
   table: string[][] | null;
   warnings: string[];
+}
+
+/** What `etcdlab sweep` says about the curves of a sweep. */
+export interface Finding {
+  sentence: string;
+  why: string;
+  crossovers: { x: number; y: number; text: string; before: SideName }[]; // `before` is better up to there
 }
 
 /** One run of a sweep. The records are by column. */

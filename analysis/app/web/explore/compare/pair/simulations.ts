@@ -4,7 +4,7 @@ import type { Change } from "../../../shared/run/cluster";
 import type { Ask } from "../../engine/engines";
 import type { Pair, SideName } from "../../link/situation";
 import { Reviewer } from "./reviewer";
-import type { Point, Result, Setup, Verdict } from "./answers";
+import type { Finding, Point, Result, Setup, Verdict } from "./answers";
 import { type Both, bothAwaited, SIDES } from "./pairs";
 
 /** Enough for several sweeps of 210 runs. */
@@ -45,9 +45,14 @@ export class Simulations {
     return this.once("side", askedSide(pair, side), signal);
   }
 
-  /** @param summaries by seed  @param by the path of a metric */
-  verdict(summaries: Both<string[]>, signal: AbortSignal, by = ""): Promise<Verdict> {
-    return this.once("verdict", { sides: SIDES.map((side) => ({ summaries: summaries[side] })), by }, signal);
+  /** @param summaries by seed */
+  verdict(summaries: Both<string[]>, signal: AbortSignal): Promise<Verdict> {
+    return this.once("verdict", { sides: SIDES.map((side) => ({ summaries: summaries[side] })) }, signal);
+  }
+
+  /** @param question as analysis/app/server/curves-answer.h describes it */
+  finding(question: object, signal: AbortSignal): Promise<Finding> {
+    return this.once("curves", question, signal);
   }
 
   point(scenario: string, settings: string[], signal: AbortSignal): Promise<Point> {

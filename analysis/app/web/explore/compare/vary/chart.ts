@@ -6,16 +6,17 @@ import { NARROW, type Picture } from "../../../shared/chart/sheet";
 import { label, Row, shortened, widthOf } from "../../../shared/chart/words";
 import { svg } from "../../../shared/dom";
 import type { SideName } from "../../link/situation";
-import type { Metric } from "../pair/answers";
+import type { Finding, Metric } from "../pair/answers";
 import { type Both, otherOf } from "../pair/pairs";
-import { type CurvePoint, crossoversOf } from "./curves";
+import type { CurvePoint } from "./curves";
 import type { Range } from "./range";
-import { amountOf, crossoverText, withUnit } from "./wording";
+import { amountOf, withUnit } from "./wording";
 
 export interface Curves {
   range: Range;
   metric: Metric;
   curves: Both<CurvePoint[]>;
+  crossovers: Finding["crossovers"];
   titles: Both<string>;
   sides: SideName[]; // only A if both are the same scenario
 }
@@ -52,8 +53,7 @@ const curveOf = ({ range, metric, curves, sides }: Curves, side: SideName, x: Sc
   );
 };
 
-const crossoverMarks = ({ range, metric, curves }: Curves, x: Scale, y: Scale) => {
-  const crossovers = crossoversOf(curves);
+const crossoverMarks = ({ metric, crossovers }: Curves, x: Scale, y: Scale) => {
   const [tops, [ground, top]] = [new Row(...x.pixels), y.pixels];
   return crossovers.flatMap((crossover) => {
     const at = x(crossover.x);
@@ -65,7 +65,7 @@ const crossoverMarks = ({ range, metric, curves }: Curves, x: Scale, y: Scale) =
     return [
       svg("path", { class: "crossover", d: `M${at} ${ground}V${top - 4}` }),
       svg("circle", { class: "meeting", cx: at, cy: y(crossover.y), r: 5.5 }),
-      ...tops.centre(at, top - 12, `crossover at ${crossoverText(crossover, range.unit)}`, "strong halo"),
+      ...tops.centre(at, top - 12, `crossover at about ${crossover.text}`, "strong halo"),
       ...verdict(before, `← ${before} ${metric.wins}`, at - x.pixels[0], -8),
       ...verdict(after, `${after} ${metric.wins} →`, x.pixels[1] + 30 - at, 8),
     ];
@@ -113,7 +113,7 @@ export const curvesOf = (shown: Curves, width: number): Picture => {
           ]
         : []),
       ...sides.map((side) => curveOf(shown, side, x, y)),
-      ...(sides.length > 1 && !setting.choices ? crossoverMarks(shown, x, y) : []),
+      ...(setting.choices ? [] : crossoverMarks(shown, x, y)),
       ...endLabels(shown, x, y, room),
     ],
   };

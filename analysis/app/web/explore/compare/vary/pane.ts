@@ -9,18 +9,17 @@ import { standaloneSvg } from "../../../shared/look/snapshot";
 import type { Headline } from "../../../shared/story/headline";
 import { complain, state } from "../../core/state";
 import type { Pair, Varied } from "../../link/situation";
-import type { Setup, Verdict } from "../pair/answers";
+import type { Setup } from "../pair/answers";
 import { differencesOf, readable, settingOf } from "../pair/differences";
 import type { Edits } from "../pair/edits";
-import { type Both, both, SIDES } from "../pair/pairs";
+import { type Both, SIDES } from "../pair/pairs";
 import type { Simulations } from "../pair/simulations";
 import { onlyAddsProxy, usesThesis } from "../pair/wording";
 import { type Curves, curvesOf } from "./chart";
-import { pointOf } from "./curves";
 import { commandOf, curvesCsv, tableOf } from "./exports";
 import { metricsOf, quantityOf, type Range, rangeOf, variablesOf } from "./range";
-import { type Samples, SEEDS, sweep } from "./sweep";
-import { sweepHeadline } from "./wording";
+import { type Progress, SEEDS, sweep } from "./sweep";
+import { questionOf, sweepHeadline } from "./wording";
 
 /** While runs arrive, the chart is drawn at most this often, in ms. */
 const BETWEEN_DRAWINGS = 150;
@@ -115,8 +114,7 @@ export class VaryPane {
     const sides = isSame ? SIDES.slice(0, 1) : SIDES;
     const metric = setups.A.labels[range.metric];
     const isUntitled = SIDES.every((side) => !pair[side].title);
-    const names =
-      isUntitled && onlyAddsProxy(setups) ? { A: "round robin", B: "the leader proxy" } : both((side) => side);
+    const names = isUntitled && onlyAddsProxy(setups) ? ["round robin", "the leader proxy"] : [...sides];
     const save = (side: "A" | "B") => () =>
       this.simulations.saved(pair, side).then((text) => fileLink(`${side}.json`, text).click(), complain);
     this.files.replaceChildren(
@@ -131,18 +129,13 @@ export class VaryPane {
     const commands = sides.map((side) => commandOf(range, side, setups[side]));
     write(this.commands, commands.join("\n"));
     let drawn = 0;
-    const draw = (samples: Samples, verdicts: (Verdict | undefined)[], done: number) => {
+    const draw = ({ curves, verdicts, finding, seeds, done }: Progress) => {
       if (done < 1 && performance.now() - drawn < BETWEEN_DRAWINGS) return;
       drawn = performance.now();
-      const curves = both((side) =>
-        range.stops.map((x, i) => pointOf(x, samples[side][i], range.metric, verdicts[i]?.winner === side)),
-      );
-      this.shown = { range, metric, curves, titles, sides };
-      const seeds = Math.min(...SIDES.flatMap((side) => curves[side].map(({ runs }) => runs)));
-      const [sentence, why] =
-        seeds > 0
-          ? sweepHeadline(range, metric, curves, isSame ? undefined : names, Boolean(state.situation.lab))
-          : ["Simulating the curves…", ""];
+      this.shown = { range, metric, curves, crossovers: finding?.crossovers ?? [], titles, sides };
+      const [sentence, why] = finding
+        ? sweepHeadline(range, curves, isSame && state.situation.lab ? questionOf(range) : finding)
+        : ["Simulating the curves…", ""];
       // The curves show one metric, which may hide that another one points the other way.
       const hidden = verdicts.findIndex((each) => each?.verdict === "trade-off");
       const tradeOffs = verdicts.filter((each) => each?.verdict === "trade-off").length;
@@ -164,7 +157,7 @@ export class VaryPane {
       this.chart.draw();
       this.table.replaceChildren(tableOf(this.shown));
     };
-    await sweep(this.simulations, isSame ? { ...pair, B: pair.A } : pair, setups, range, draw, signal);
+    await sweep(this.simulations, isSame ? { ...pair, B: pair.A } : pair, setups, range, names, draw, signal);
   }
 
   private download(type: string, content: (shown: Curves) => string) {

@@ -2,12 +2,13 @@
 // Simulates each side at each value with several seeds, in the background.
 import { inParallel } from "../../engine/parallel";
 import type { Pair } from "../../link/situation";
-import type { NamedSetting, Setup, Verdict } from "../pair/answers";
+import type { Finding, NamedSetting, Setup, Verdict } from "../pair/answers";
 import { settingOf } from "../pair/differences";
 import { type Both, both, SHORT_RUN, SIDES } from "../pair/pairs";
 import type { Simulations } from "../pair/simulations";
-import type { Sample } from "./curves";
+import { type CurvePoint, pointOf, type Sample } from "./curves";
 import type { Range } from "./range";
+import { subjectOf } from "./wording";
 
 export const SEEDS = 5;
 
@@ -21,30 +22,53 @@ export const lengthsOf = (setup: Setup, { path }: NamedSetting): string[] => {
     : [];
 };
 
-/** By stop, then by seed. */
-export type Samples = Both<(Sample | undefined)[][]>;
+export interface Progress {
+  curves: Both<CurvePoint[]>;
+  verdicts: (Verdict | undefined)[]; // by stop, in all primary metrics
+  finding?: Finding;
+  seeds: number; // of each value, on which the finding rests
+  done: number; // the share of the runs that have ended
+}
 
 /**
  * The first seed of every value comes first, so that the whole curve appears early. A side without the setting stays as
  * it is. Runs that would be the same are simulated once.
- * @param arrived called at the start and after each run, with each stop's verdict and the share of the runs that have ended
+ * @param names of the sides within a sentence; only A's if both are the same scenario
+ * @param arrived called at the start and after each run
  */
 export const sweep = async (
   simulations: Simulations,
   pair: Pair,
   setups: Both<Setup>,
-  { setting, values, metric }: Range,
-  arrived: (samples: Samples, verdicts: (Verdict | undefined)[], done: number) => void,
+  range: Range,
+  names: string[],
+  arrived: (progress: Progress) => void,
   signal: AbortSignal,
 ): Promise<void> => {
-  const samples: Samples = both(() => values.map(() => []));
-  const verdicts: (Verdict | undefined)[] = values.map(() => undefined);
-  // The first seed gives a preliminary verdict, and all of them the final one.
-  const compare = async (stop: number, seeds: number) => {
-    const summaries = both((side) => samples[side][stop].slice(0, seeds).flatMap((sample) => sample?.summary ?? []));
-    if (SIDES.some((side) => summaries[side].length < seeds)) return;
-    const verdict = await simulations.verdict(summaries, signal, setups.A.metrics[metric]);
-    if (seeds === SEEDS || !verdicts[stop]) verdicts[stop] = verdict;
+  const { setting, stops, values, metric } = range;
+  const samples: Both<(Sample | undefined)[][]> = both(() => values.map(() => [])); // by stop, then by seed
+  const verdicts: Progress["verdicts"] = values.map(() => undefined);
+  const curvesOf = (seeds: number) =>
+    both((side) => stops.map((x, stop) => pointOf(x, samples[side][stop].slice(0, seeds), metric)));
+  const compare = async (stop: number) => {
+    const summaries = both((side) => samples[side][stop].flatMap((sample) => sample?.summary ?? []));
+    if (SIDES.every((side) => summaries[side].length === SEEDS))
+      verdicts[stop] = await simulations.verdict(summaries, signal);
+  };
+  let found: Pick<Progress, "finding" | "seeds"> = { seeds: 0 };
+  const find = async () => {
+    const runs = SIDES.flatMap((side) => samples[side]);
+    let seeds = 0;
+    while (runs.every((bySeed) => bySeed[seeds])) ++seeds;
+    if (seeds <= found.seeds) return;
+    const curves = curvesOf(seeds);
+    const sides = names.map((name, i) => ({
+      name,
+      results: curves[SIDES[i]].map(({ results, trouble }) => (trouble ? [] : results)),
+    }));
+    const question = { setting: subjectOf(range), values, metric, path: setups.A.metrics[metric], sides };
+    const finding = await simulations.finding(question, signal);
+    if (seeds > found.seeds) found = { finding, seeds };
   };
   const jobs = new Map<
     string,
@@ -61,20 +85,22 @@ export const sweep = async (
         jobs.set(scenario + settings, job);
         job.takers.push(async (sample) => {
           samples[side][stop][seed] = sample;
-          if (seed === 0) await compare(stop, 1);
-          await compare(stop, SEEDS);
+          await compare(stop);
         });
       }
     }
   }
   let ended = 0;
-  arrived(samples, verdicts, 0);
+  const tell = () => arrived({ curves: curvesOf(SEEDS), verdicts, ...found, done: ended / jobs.size });
+  tell();
   await inParallel([...jobs.values()], async (job) => {
     const sample = await simulations
       .point(job.scenario, job.settings, signal)
       .catch((error) => ({ error: error.message }));
     signal.throwIfAborted();
     for (const take of job.takers) await take(sample);
-    arrived(samples, verdicts, ++ended / jobs.size);
+    await find();
+    ++ended;
+    tell();
   });
 };

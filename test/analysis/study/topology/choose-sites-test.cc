@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The sites that are chosen for members, out of more choices than can be calculated one by one.
-#include "analysis/study/advise/choose-sites.h"
 #include "analysis/study/advise/cluster.h"
+#include "analysis/study/topology/choose-sites.h"
 #include "helper/scenario/read-scenario.h"
 
 #include <gtest/gtest.h>

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/advise/placements.h"
+#include "analysis/study/topology/placements.h"
 
 #include "analysis/output/text.h"
-#include "analysis/study/advise/advice.h"
-#include "analysis/study/advise/choose-sites.h"
+#include "analysis/study/topology/choose-sites.h"
 #include "helper/topology/topology.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
@@ -55,21 +54,6 @@ AllowedPartOf(const std::string& name)
         part.pop_back();
     }
     return part.empty() ? "site" : part;
-}
-
-/// "fra, ams x2"
-std::string
-NameOf(const RttMatrix& matrix, const std::vector<std::size_t>& chosen)
-{
-    std::vector<std::string> sites;
-    for (std::size_t i = 0; i < chosen.size();)
-    {
-        const auto count =
-            static_cast<std::size_t>(std::count(chosen.begin(), chosen.end(), chosen[i]));
-        sites.push_back(matrix.sites[chosen[i]] + (count > 1 ? " x" + std::to_string(count) : ""));
-        i += count;
-    }
-    return output::Join(sites, ", ");
 }
 
 /// Names for nodes, other than those of the sites: links may name both.
@@ -361,6 +345,27 @@ BestByRoundTrips(const RttMatrix& matrix,
 
 } // namespace
 
+Duration
+GuideHeartbeat(Duration longestRtt)
+{
+    return std::max<Duration>(std::chrono::milliseconds(100),
+                              std::chrono::ceil<std::chrono::milliseconds>(longestRtt));
+}
+
+std::string
+NameOfSites(const RttMatrix& matrix, const ChosenSites& chosen)
+{
+    std::vector<std::string> sites;
+    for (std::size_t i = 0; i < chosen.size();)
+    {
+        const auto count =
+            static_cast<std::size_t>(std::count(chosen.begin(), chosen.end(), chosen[i]));
+        sites.push_back(matrix.sites[chosen[i]] + (count > 1 ? " x" + std::to_string(count) : ""));
+        i += count;
+    }
+    return output::Join(sites, ", ");
+}
+
 std::vector<std::string>
 SiteNamesInScenarios(std::vector<std::string> sites)
 {
@@ -395,9 +400,15 @@ MakePlacements(const RttMatrix& matrix, const PlacementQuestion& question)
     {
         const auto& [chosen, places] = clusters[i];
         placements.push_back(
-            {NameOf(matrix, chosen), ScenarioOf(renamed, question, chosen, places)});
+            {NameOfSites(matrix, chosen), ScenarioOf(renamed, question, chosen, places)});
     }
     return placements;
+}
+
+std::string
+PlacedScenario(const RttMatrix& matrix, const ChosenSites& members, const ChosenSites& apiServers)
+{
+    return ScenarioOf(matrix, {}, members, {.stacked = apiServers.empty(), .sites = apiServers});
 }
 
 std::uint64_t

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/study/advise/choose-sites.h"
+#include "analysis/study/topology/choose-sites.h"
 
 #include "model/raft/quorum-rule.h"
 
@@ -15,18 +15,6 @@ namespace etcdlab::study
 
 namespace
 {
-
-/// How many members one site may have.
-std::size_t
-MostAtOneSite(std::size_t sites, const PlacementQuestion& question)
-{
-    if (question.survives == Survives::MEMBER)
-    {
-        return question.members;
-    }
-    const auto minority = question.quorum.Tolerated(question.members);
-    return std::max(minority, (question.members + sites - 1) / sites);
-}
 
 /// A choice and what it costs: better ones are smaller.
 struct RatedSites
@@ -253,6 +241,17 @@ class SiteSearch
 };
 
 } // namespace
+
+std::size_t
+MostAtOneSite(std::size_t sites, const PlacementQuestion& question)
+{
+    if (question.survives == Survives::MEMBER)
+    {
+        return question.members;
+    }
+    const auto minority = question.quorum.Tolerated(question.members);
+    return std::max(minority, (question.members + sites - 1) / sites);
+}
 
 std::vector<ChosenSites>
 ChooseSites(const RttMatrix& matrix, const PlacementQuestion& question)

@@ -2,7 +2,7 @@
 // The clusters that a table of round-trip times allows, and what each loses with a site.
 #include "analysis/closed-form/scenario-form.h"
 #include "analysis/study/advise/cluster.h"
-#include "analysis/study/advise/placements.h"
+#include "analysis/study/topology/placements.h"
 #include "helper/ideal-member.h"
 #include "helper/scenario/read-scenario.h"
 

@@ -17,6 +17,10 @@ namespace etcdlab::study
 /// A different name for each site. Most stay as they are; "Washington, D.C." loses its last point.
 std::vector<std::string> SiteNamesInScenarios(std::vector<std::string> sites);
 
+/// The heartbeat interval that etcd's tuning guide asks for: a round trip, in whole milliseconds, and at
+/// least the default. The election timeout is ten times as long.
+Duration GuideHeartbeat(Duration longestRtt);
+
 /// What has to go on working.
 enum class Survives
 {
@@ -45,6 +49,12 @@ struct PlacementQuestion
     QuorumRule quorum = {};
 };
 
+/// The sites of a cluster's members in ascending order: {0, 2, 2} has two members at site 2.
+using ChosenSites = std::vector<std::size_t>;
+
+/// "fra, ams x2"
+std::string NameOfSites(const RttMatrix& matrix, const ChosenSites& chosen);
+
 /// A cluster with its members at some of the sites.
 struct Placement
 {
@@ -68,6 +78,13 @@ struct Placement
  * @throws std::invalid_argument if too few sites have times between them, or members for the API servers
  */
 std::vector<Placement> MakePlacements(const RttMatrix& matrix, const PlacementQuestion& question);
+
+/// The scenario of one placement, as MakePlacements writes it.
+/// @param matrix with SiteNamesInScenarios
+/// @param apiServers the sites of API servers with nodes of their own; empty: they are stacked
+std::string PlacedScenario(const RttMatrix& matrix,
+                           const ChosenSites& members,
+                           const ChosenSites& apiServers);
 
 /// How many placements there are to choose from, whatever question.most and question.best say.
 std::uint64_t CountPlacements(const RttMatrix& matrix, const PlacementQuestion& question);

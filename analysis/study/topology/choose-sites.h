@@ -2,7 +2,7 @@
 // Chooses sites for members by round trips alone, out of millions of choices.
 #pragma once
 
-#include "analysis/study/advise/placements.h"
+#include "analysis/study/topology/placements.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -10,9 +10,6 @@
 
 namespace etcdlab::study
 {
-
-/// The sites of a cluster's members in ascending order: {0, 2, 2} has two members at site 2.
-using ChosenSites = std::vector<std::size_t>;
 
 /**
  * The best choices: those that the loss of the fewest sites stops, then those with the fastest
@@ -30,6 +27,9 @@ using ChosenSites = std::vector<std::size_t>;
  * @return at most question.most, in ascending order; none if too few sites have times between them
  */
 std::vector<ChosenSites> ChooseSites(const RttMatrix& matrix, const PlacementQuestion& question);
+
+/// How many members one site may have.
+std::size_t MostAtOneSite(std::size_t sites, const PlacementQuestion& question);
 
 /// How many choices there are, with those whose sites have no time between them.
 std::uint64_t CountChoices(std::size_t sites, const PlacementQuestion& question);

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: GPL-2.0-only
+#include "analysis/report/sweep/sweep-latex.h"
+
+#include "analysis/output/quoting.h"
+#include "analysis/output/text.h"
+#include "analysis/results/numbers/headline.h"
+#include "analysis/study/sweep/plot-axes.h"
+#include "analysis/study/sweep/sweep-comparison.h"
+#include "analysis/study/sweep/sweep-view.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+
+namespace etcdlab::report
+{
+
+namespace
+{
+
+using RowPoints = std::vector<const study::ReportedPoint*>;
+
+struct LatexColumn
+{
+    std::string head;
+    std::function<study::PairedInterval(const study::ReportedPoint&)> valueAt;
+};
+
+std::string
+LatexCell(const LatexColumn& column, const RowPoints& points)
+{
+    std::vector<study::PairedInterval> values;
+    double sum = 0;
+    for (const auto* point : points)
+    {
+        if (const auto value = column.valueAt(*point); value.count > 0)
+        {
+            sum += values.emplace_back(value).estimate;
+        }
+    }
+    if (values.empty())
+    {
+        return "--";
+    }
+    const auto mean = ThreeDigits(sum / static_cast<double>(values.size()));
+    if (values.size() > 1)
+    {
+        const auto [least, most] =
+            std::ranges::minmax(values, {}, &study::PairedInterval::estimate);
+        return fmt::format(
+            "{} ({}--{})", mean, ThreeDigits(least.estimate), ThreeDigits(most.estimate));
+    }
+    const auto& [count, estimate, low, high] = values.front();
+    return count > 1 && std::isfinite(high)
+               ? fmt::format("{} [{}, {}]", mean, ThreeDigits(low), ThreeDigits(high))
+               : mean;
+}
+
+std::vector<LatexColumn>
+LatexColumns(const study::ReportedSweep& sweep, const std::vector<std::string>& metrics)
+{
+    std::vector<LatexColumn> columns;
+    for (const auto& name : metrics.empty() ? sweep.metrics : metrics)
+    {
+        const auto metric = study::FindMetric(sweep, name);
+        columns.push_back(
+            {study::MetricAtPath(study::ColumnMetric(sweep, metric).path, name).AxisLabel(),
+             [metric](const auto& point) { return study::PlainMean(point, metric); }});
+    }
+    if (sweep.compare.empty())
+    {
+        return columns;
+    }
+    const auto comparison = study::CompareSweep(
+        sweep,
+        study::FindCompared(sweep, sweep.compare),
+        study::FindMetric(sweep, (metrics.empty() ? sweep.metrics : metrics).front()));
+    std::map<const study::ReportedPoint*, study::PairedInterval> ratios;
+    for (const auto& variant : comparison.variants)
+    {
+        for (const auto& pair : variant.pairs)
+        {
+            ratios[pair.variant] = pair.ratio;
+        }
+    }
+    columns.insert(columns.begin() + 1,
+                   {"Ratio to " + comparison.compared.baseline, [ratios](const auto& point) {
+                        return ratios.contains(&point) ? ratios.at(&point)
+                                                       : study::PairedInterval();
+                    }});
+    return columns;
+}
+
+std::vector<std::size_t>
+RowParameters(const study::ReportedSweep& sweep, const std::vector<std::string>& names)
+{
+    auto parameters =
+        names.empty() ? study::IndependentParameters(sweep) : std::vector<std::size_t>();
+    std::erase_if(parameters, [&sweep](std::size_t each) {
+        return sweep.sampled.contains(each) || sweep.generated.contains(each);
+    });
+    for (const auto& name : names)
+    {
+        parameters.push_back(study::FindParameter(sweep, name));
+    }
+    if (!sweep.compare.empty())
+    {
+        const auto compared = study::FindCompared(sweep, sweep.compare).parameter;
+        std::erase(parameters, compared);
+        parameters.push_back(compared);
+    }
+    return parameters;
+}
+
+std::string
+LatexRow(const std::vector<std::string>& cells)
+{
+    return fmt::format("{} \\\\\n", fmt::join(cells, " & "));
+}
+
+} // namespace
+
+std::string
+SweepLatex(const study::ReportedSweep& sweep, const LatexChoice& choice)
+{
+    const auto parameters = RowParameters(sweep, choice.rows);
+    const auto columns = LatexColumns(sweep, choice.metrics);
+    std::vector<std::vector<nlohmann::json>> orders;
+    std::vector<std::string> head;
+    for (const auto parameter : parameters)
+    {
+        orders.push_back(study::DistinctValues(sweep, parameter));
+        head.push_back(output::LatexText(study::ParameterName(sweep, parameter)));
+    }
+    std::map<std::vector<std::ptrdiff_t>, RowPoints> rows;
+    for (const auto& point : sweep.points)
+    {
+        std::vector<std::ptrdiff_t> place;
+        for (std::size_t i = 0; i < parameters.size(); ++i)
+        {
+            place.push_back(
+                std::find(orders[i].begin(), orders[i].end(), point.values[parameters[i]]) -
+                orders[i].begin());
+        }
+        rows[place].push_back(&point);
+    }
+    const bool isPooled = rows.size() < sweep.points.size();
+    head.insert(head.end(), isPooled ? 1 : 0, "Points");
+    for (const auto& column : columns)
+    {
+        head.push_back(output::LatexText(column.head));
+    }
+    auto text = fmt::format(
+        "% Needs \\usepackage{{booktabs}}. "
+        "{}\n\\begin{{tabular}}{{{}{}}}\n\\toprule\n{}\\midrule\n",
+        isPooled ? "Means over the points of a row (lowest--highest)."
+                 : "Means over the seeds [95 % confidence interval, if there are several].",
+        std::string(parameters.size(), 'l'),
+        std::string(head.size() - parameters.size(), 'r'),
+        LatexRow(head));
+    for (const auto& [place, points] : rows)
+    {
+        std::vector<std::string> cells;
+        for (const auto parameter : parameters)
+        {
+            cells.push_back(output::LatexText(study::ParameterValue(*points.front(), parameter)));
+        }
+        cells.insert(cells.end(), isPooled ? 1 : 0, std::to_string(points.size()));
+        for (const auto& column : columns)
+        {
+            cells.push_back(LatexCell(column, points));
+        }
+        text += LatexRow(cells);
+    }
+    return text + "\\bottomrule\n\\end{tabular}\n";
+}
+
+} // namespace etcdlab::report
