@@ -53,7 +53,7 @@ CASES = {
     "lab check --csv": Case("lab check 1 --all class --csv {}", "class/Ada/answers.json", "out", EDITED),
 }
 NOT_OUTPUTS = {"--fio", "--ping", "--etcd", "--kube-apiserver", "--labs", "--names", "--all", "--operation", "--keep",
-               "--x-label", "--y-label", "--measure", "--student",
+               "--x-label", "--y-label", "--title", "--measure", "--student",
                "--disk",  # emulate makes a directory of its own there, and removes it again
                "SOURCE", "DUMPS", "KIND", "NAME", "SCENARIO", "SCENARIOS", "CHANGES", "INPUT", "RESULTS", "RESULT",
                "FILE", "PLAN", "SWEEP", "PARTS", "LAB", "DIRECTORY", "COMMAND", "SHELL"}

@@ -117,7 +117,7 @@ PlotCsv(const SweepPlot& figure)
                                 GnuplotField(row.panel),
                                 GnuplotField(row.line),
                                 figure.words.empty() && !isMap ? row.x : GnuplotField(row.x),
-                                number(y),
+                                std::isnan(y) && !figure.hasMarks ? "NaN" : number(y),
                                 isCdf ? "" : number(row.low),
                                 isCdf ? "" : number(row.high),
                                 row.runs,

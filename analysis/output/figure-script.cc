@@ -235,15 +235,16 @@ ParameterTics(const SweepPlot& figure)
 }
 
 std::string
-MapTics(const char* axis, const std::vector<std::string>& labels)
+MapTics(char axis, const std::vector<std::string>& labels)
 {
     const auto tic = [&labels](std::size_t i) {
         return fmt::format("{} {}", GnuplotTicLabel(labels[i]), i);
     };
-    return fmt::format("set {0}range [-0.5:{1}.5]\nset {0}tics ({2})\n",
+    return fmt::format("set {0}range [-0.5:{1}.5]\nset {0}tics {3}({2})\n",
                        axis,
                        labels.size() - 1,
-                       Join(LabelledCells(labels.size()), ", ", tic));
+                       Join(LabelledCells(labels), ", ", tic),
+                       axis == 'x' && AreNames(labels) ? "rotate by 90 right " : "");
 }
 
 /// What all heat maps of a figure share. The colour of a ratio is that of its logarithm.
@@ -272,8 +273,8 @@ MapSettings(const SweepPlot& figure, const std::string& colourBox)
                        GnuplotString(figure.ValueLabel(figure.rows.front().metric, ",\n")),
                        colourBox,
                        isRatio ? "log(value > 1e-9 ? value : 1e-9)" : "value",
-                       MapTics("x", map.columns),
-                       MapTics("y", map.rows));
+                       MapTics('x', map.columns),
+                       MapTics('y', map.rows));
 }
 
 std::string
@@ -371,16 +372,24 @@ struct Layout
         top = 4 + titleHeight + static_cast<double>(figure.caveats.size()) * KEY_LINE;
         left = figure.choice.baseline && figure.choice.cdf.empty() ? 14 : 11;
         right = 4;
-        for (const auto& [panel, map] : figure.maps)
-        {
-            const auto widest = ScreenWidth(std::ranges::max(map.rows, {}, ScreenWidth));
-            left = 8 + LETTER * static_cast<double>(widest);
-            right = 19;
-        }
         bottom = 9 + (keyless ? 0 : static_cast<double>(keyRows) * KEY_LINE);
+        double panelHeight = PANEL_HEIGHT;
+        if (!figure.maps.empty())
+        {
+            const auto& map = figure.maps.begin()->second;
+            const auto widthOf = [](const std::vector<std::string>& labels) {
+                return LETTER *
+                       static_cast<double>(ScreenWidth(std::ranges::max(labels, {}, ScreenWidth)));
+            };
+            left = 8 + widthOf(map.rows);
+            right = 19;
+            bottom += AreNames(map.columns) ? widthOf(map.columns) : 0;
+            panelHeight = std::max(panelHeight,
+                                   KEY_LINE * static_cast<double>(LabelledCells(map.rows).size()));
+        }
         height = figure.choice.height > 0
                      ? figure.choice.height
-                     : PANEL_HEIGHT * static_cast<double>(rows) + bottom + titleHeight;
+                     : panelHeight * static_cast<double>(rows) + bottom + titleHeight;
     }
 };
 
@@ -398,7 +407,7 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
         "set terminal pdfcairo size {}cm,{}cm font 'DejaVu Sans,6' linewidth 0.7 noenhanced\n"
         "set output {}\n"
         "set datafile separator comma\n"
-        "set datafile missing NaN\n"
+        "{}"
         "set tics nomirror\n"
         "set border 3\n"
         "set pointintervalbox 0.001\n" // otherwise error bars blank a disc around each point
@@ -407,6 +416,7 @@ GnuplotScript(const SweepPlot& figure, const std::string& name, const std::strin
         number(choice.width / 10),
         number(layout.height / 10),
         GnuplotFile(name + ".pdf"),
+        figure.hasMarks ? "set datafile missing NaN\n" : "", // A line without marks has gaps.
         choice.logX ? "set logscale x\n" : "",
         choice.logY ? "set logscale y\n" : "",
         // A margin would extend the axis of a measured value below zero, and a logarithmic one by decades.

@@ -16,7 +16,9 @@ namespace
 /// ColorBrewer's PuOr (Harrower and Brewer 2003), which people with any colour vision can read.
 constexpr std::array<const char*, 7> ORANGE_TO_PURPLE = {
     "#b35806", "#f1a340", "#fee0b6", "#f7f7f7", "#d8daeb", "#998ec3", "#542788"};
-constexpr std::size_t MAX_AXIS_LABELS = 8;
+/// A reader can interpolate between numbers, but not between names.
+constexpr std::size_t MAX_AXIS_NUMBERS = 8;
+constexpr std::size_t MAX_AXIS_NAMES = 22;
 
 // The SVG's measures, in pixels.
 constexpr double MAP_LEFT = 130;
@@ -125,7 +127,7 @@ ColourScale::Of(Kind kind, const std::vector<double>& values)
         factors[static_cast<std::size_t>(SHARE_WITHIN_SCALE * static_cast<double>(factors.size()))];
     // Squares, so that the ticks halfway are round too.
     double end = std::pow(4, std::ceil(std::log(factor) / std::log(4)));
-    for (const double root : {1.5, 1.25, 1.1})
+    for (const double root : {1.5, 1.3, 1.2, 1.1})
     {
         end = factor <= root * root ? root * root : end;
     }
@@ -168,11 +170,20 @@ ColourScale::Ticks() const
     return ticks;
 }
 
-std::vector<std::size_t>
-LabelledCells(std::size_t cells)
+bool
+AreNames(const std::vector<std::string>& labels)
 {
+    return std::ranges::any_of(labels, [](const std::string& label) {
+        return label.find_first_not_of("0123456789.e+-") != std::string::npos;
+    });
+}
+
+std::vector<std::size_t>
+LabelledCells(const std::vector<std::string>& labels)
+{
+    const auto most = AreNames(labels) ? MAX_AXIS_NAMES : MAX_AXIS_NUMBERS;
     std::vector<std::size_t> labelled;
-    for (std::size_t i = 0; i < cells; i += (cells + MAX_AXIS_LABELS - 1) / MAX_AXIS_LABELS)
+    for (std::size_t i = 0; i < labels.size(); i += (labels.size() + most - 1) / most)
     {
         labelled.push_back(i);
     }
@@ -214,11 +225,11 @@ HeatMapSvg(const HeatMap& map, const ColourScale& scale, const HeatMapLabels& la
                        R"(stroke-linejoin="round" paint-order="stroke")");
     }
     const double bottom = MAP_TOP + MAP_HEIGHT;
-    for (const auto i : LabelledCells(map.columns.size()))
+    for (const auto i : LabelledCells(map.columns))
     {
         svg += SvgText(x(i), bottom + 14, map.columns[i], R"(text-anchor="middle")");
     }
-    for (const auto i : LabelledCells(map.rows.size()))
+    for (const auto i : LabelledCells(map.rows))
     {
         svg += SvgText(MAP_LEFT - 6, y(i), map.rows[i], R"(text-anchor="end")");
     }

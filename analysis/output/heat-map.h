@@ -64,8 +64,11 @@ struct HeatMap
     std::vector<Label> labels = {}; //!< Of that line, and of the regions beside it.
 };
 
+/// Whether some label is not a number.
+bool AreNames(const std::vector<std::string>& labels);
+
 /// The indices of the labels that an axis has room for, at equal distances.
-std::vector<std::size_t> LabelledCells(std::size_t cells);
+std::vector<std::size_t> LabelledCells(const std::vector<std::string>& labels);
 
 struct HeatMapLabels
 {

@@ -61,6 +61,15 @@ DefaultRate(const Scenario& scenario)
 void
 AddDependentDefaults(Scenario& scenario, const nlohmann::json& document)
 {
+    const auto hasPortOfProxy = [&scenario](const std::string& node) {
+        return std::ranges::contains(scenario.topology.members, node) &&
+               scenario.Member(node).clientPort == scenario.proxy->listenPort;
+    };
+    if (!GivesAt(document, "/proxy/listen_port") &&
+        std::ranges::any_of(scenario.ProxyNodes(), hasPortOfProxy))
+    {
+        scenario.proxy->listenPort = ProxyConfig::PORT_BESIDE_MEMBER;
+    }
     if (scenario.kubernetes)
     {
         if (!GivesAt(document, "/kubernetes/api_server/cores"))

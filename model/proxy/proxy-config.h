@@ -14,6 +14,9 @@ namespace etcdlab
 
 struct ProxyConfig
 {
+    /// Where a member has the default port. It is that of `etcd grpc-proxy`.
+    static constexpr std::uint64_t PORT_BESIDE_MEMBER = 23790;
+
     std::vector<std::string> targets; //!< member names; empty: every member
     std::uint64_t targetPort = 2379;
     /// The nodes with a proxy, of its own if nothing else runs there; "localhost": API servers' nodes.
@@ -66,7 +69,8 @@ Describe(Visitor& v, ProxyConfig& c)
              .kind = "node"});
     v.Field("listen_port",
             c.listenPort,
-            {.help = "The port on which the proxy listens",
+            {.help = "The port on which the proxy listens. On the node of a member that has this "
+                     "port, the default is 23790",
              .source = "the thesis' option -lp",
              .min = 1,
              .max = 65535});

@@ -51,13 +51,23 @@ TEST_F(Limit, SeparatesTheRunsThatMeetAnObjectiveFromThoseThatMissIt)
     }
 }
 
-// It takes three members to tolerate a failure.
+// 10 kB take 4 ms at 20 Mbit/s, on top of the RTT of 1 ms.
 TEST_F(Limit, CanBeALowerOne)
 {
-    const auto found = Found("lan --set leader=e1 --duration 2s --vary topology.members=1..5:5 "
-                             "--objective 'tolerated_failures >= 1'");
-    EXPECT_EQ(found["passes_at"], 3);
-    EXPECT_EQ(found["fails_at"], 2);
+    Write("one.yaml",
+          "topology: {members: 1}\ndefault_link: {rtt: 1ms, rate: 1Gbps}\ntransport: message\n"
+          "member: {disk: ideal, cpu: ideal}\nworkload: {count: 30, value_size: 10kB}\n");
+    const auto found = Found("one.yaml --vary default_link.rate --objective 'write_mean_ms <= 5'");
+    EXPECT_NEAR(found["passes_at"].get<double>(), 20e6, 0.1 * 20e6) << "headers add some";
+    EXPECT_LT(found["fails_at"], found["passes_at"]);
+}
+
+// Round robin's first three writes take 710, 210 and 430 ms, in some order.
+TEST_F(Limit, SaysIfTheObjectiveIsNotMonotonic)
+{
+    const auto found = Found("baseline --set transport=message --set workload.warmup=0 "
+                             "--vary workload.count=3..6:4 --objective 'write_mean_ms <= 451'");
+    EXPECT_EQ(found["monotonic"], false);
 }
 
 TEST_F(Limit, WithKubernetesIsTheNumberOfWorkers)

@@ -134,7 +134,7 @@ TEST_F(SweepFigures, AVariedReplayHasLatenciesAndTakesASeed)
     EXPECT_NE(swept.out.find("Mean write latency"), std::string::npos) << swept.err;
     EXPECT_EQ(swept.out.find("+-"), std::string::npos);
     EXPECT_NE(Run("export csv results/r.db").out.find("\n0,0,77,"), std::string::npos);
-    EXPECT_NE(Run("sweep r.yaml -n 6").err.find(R"(edit "replications")"), std::string::npos);
+    EXPECT_NE(Run("sweep r.yaml -n 6").err.find("add --vary"), std::string::npos);
 }
 
 TEST_F(SweepFigures, SensitivityLeavesOutWhatSomePointsLack)

@@ -112,9 +112,7 @@ TEST_F(TopologySweep, AllPlacementsAgreeWithTheHopFormula)
     EXPECT_PRED_FORMAT2(testing::IsSubstring, "round robin & 50 & ", Output("export latex" + file));
     Write("point.json", Output("export scenario" + file + "--point 7"));
     EXPECT_NEAR(
-        JsonOf(
-            "sweep point.json --vary client.tls=false")["points"][0]["metrics"]["mean_ms"]["mean"]
-            .get<double>(),
+        JsonOf("run point.json")["mean_over_leaders"]["/latency_ms/put/all/mean"].get<double>(),
         sweep["points"][7]["metrics"]["write_mean_ms"]["mean"].get<double>(),
         1e-3);
 }
@@ -181,6 +179,18 @@ TEST_F(TopologySweep, RttsOfAGeographyFollowFromItsSize)
     }
 }
 
+TEST_F(TopologySweep, StackedPlacementsTakeAProxyAndKeepTheTimers)
+{
+    Write("far.csv", ",a,b,c\na,,150,200\nb,,,100\n");
+    WritePlan("placements: {rtts: far.csv}\n  - grid: {proxy: [null, {}]}");
+    EXPECT_EQ(JsonOf("sweep plan.yaml --compare proxy")["points"].size(), 2U);
+    EXPECT_PRED_FORMAT2(testing::IsNotSubstring,
+                        "election_timeout",
+                        Output("export scenario results/plan.db --point 1"));
+    EXPECT_PRED_FORMAT2(
+        testing::IsSubstring, "Ratio to no proxy", Output("export latex results/plan.db"));
+}
+
 TEST_F(TopologySweep, ScenariosAreAnAxis)
 {
     const auto points = JsonOf("sweep baseline optimised --set transport=message").at("points");
@@ -193,6 +203,14 @@ TEST_F(TopologySweep, AFaultsParameterCanVary)
 {
     const auto points = JsonOf("sweep leader-crash --vary faults.0.for=1s,5s -n 1").at("points");
     EXPECT_EQ(points[1]["parameters"]["faults_0_for_ms"], 5000);
+}
+
+TEST_F(TopologySweep, LatencyOverTimeHasAGapDuringAnOutage)
+{
+    Output("run leader-crash");
+    Output("plot results/leader-crash");
+    EXPECT_PRED_FORMAT2(
+        testing::IsSubstring, ",NaN,", Contents(m_directory / "results/leader-crash/figure.csv"));
 }
 
 TEST_F(TopologySweep, RunsCanBePlotted)

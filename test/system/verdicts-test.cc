@@ -204,13 +204,14 @@ TEST_F(Verdicts, AreTheSameInCompareSweepAndPlot)
 }
 
 // The proxy saves 10.7 ms for a write and costs 29.3 ms for a read, so it pays up to 0.36 reads per write.
-TEST_F(Verdicts, OfASweepNameTheCrossover)
+TEST_F(Verdicts, OfASweepNameTheBreakEvenPoint)
 {
     const auto text = Output("sweep read-heavy.yaml --vary 'proxy=null,{}' --vary "
-                             "workload.serializable_range=0,0.05,2,9");
+                             "workload.serializable_range=0,0.05,0.3,0.5,9 --compare proxy "
+                             "--by request_mean_ms");
     EXPECT_TRUE(Says(text,
-                     "Crossover at workload.serializable_range=0.05 to 2: with proxy={}, mean "
-                     "request latency is 1"));
+                     "With proxy={}, requests are faster until workload.serializable_range reaches "
+                     "about 0.3"));
 }
 
 // With the leader e2, a write through e1 takes 710 ms.
@@ -281,10 +282,10 @@ TEST_F(Verdicts, ShowWhatKubernetesWentThrough)
 
 TEST_F(Verdicts, OfASweepNameTheVariantsThatDoNotDiffer)
 {
-    EXPECT_TRUE(
-        Says(Output("sweep baseline --set transport=message --vary "
-                    "default_link.rate=1Gbps,2Gbps,3Gbps --vary client.timeout=5s,6s"),
-             "there is no clear difference between client.timeout=5s and client.timeout=6s."));
+    EXPECT_TRUE(Says(Output("sweep baseline --set transport=message --vary "
+                            "default_link.rate=1Gbps,2Gbps,3Gbps --vary client.timeout=5s,6s "
+                            "--compare client.timeout"),
+                     "does not clearly differ between client.timeout=6s and client.timeout=5s"));
 }
 
 TEST_F(Verdicts, OnFourFaultsFitIntoAHundredColumns)

@@ -5,13 +5,14 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/output/output-kinds.h"
 #include "analysis/output/renderers.h"
-#include "analysis/report/capacity-report.h"
+#include "analysis/report/review/capacity-report.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/results/files/save-run.h"
 #include "analysis/study/batch/batch.h"
 #include "analysis/study/simulator/ns3-simulator.h"
 #include "helper/scenario/read-scenario.h"
 
+#include <fmt/core.h>
 #include <iostream>
 
 namespace etcdlab::app
@@ -91,11 +92,10 @@ AddCapacityCommand(CLI::App& app)
            "etcdlab capacity lan --p99 10ms --out capacity.html"},
           {"How far the API server may be from e2",
            "etcdlab capacity baseline --vary links.api-e2.rtt --objective 'write_mean_ms <= 500'"}},
-         "With Kubernetes, it finds the number of workers at which the p99 of API writes exceeds 1 "
-         "s. "
-         "Rates are totals over all API servers. Unless the scenario states a leader, the "
-         "result is that with the worst one. A congested link needs "
-         "packets, which can take minutes.",
+         "With Kubernetes, it finds the number of workers at which the p99 of API writes exceeds "
+         "1 s. Rates are totals over all API servers. Unless the scenario states a leader, the "
+         "result is that with the worst one. A congested link needs packets, which can take "
+         "minutes.",
          SCENARIO_FORMAT});
     AddScenarioArgument(*command, options->question.label);
     command

@@ -83,8 +83,12 @@ TextOfFigure(const study::ReportedSweep& shown,
              const output::SweepPlot& figure,
              const std::optional<study::SweepComparison>& comparison)
 {
-    if (comparison && !comparison->variants.empty() && !comparison->free.empty())
+    if (comparison && !comparison->variants.empty())
     {
+        if (comparison->free.empty())
+        {
+            return {.headline = report::SweepHeadline(shown)};
+        }
         return {.headline = report::SweepVerdict(*comparison),
                 .parts = report::VerdictTables(*comparison)};
     }
@@ -197,7 +201,7 @@ Plot(const PlotOptions& options)
     }
     const auto drawn = output::DrawPlot(figure, StemOfFigure(options));
     std::cerr << drawn.warnings;
-    if (!text.parts.empty())
+    if (!text.parts.empty() || !text.headline.sentence.empty())
     {
         Print(text);
     }
@@ -239,8 +243,7 @@ AddPlotCommand(CLI::App& app)
                   ->add_option("--x",
                                choice.x,
                                "The parameter or metric on the x axis, or `time` for runs [the "
-                               "numeric parameter with "
-                               "the most values]")
+                               "numeric parameter with the most values]")
                   ->type_name("COLUMN");
     auto* y =
         command

@@ -30,7 +30,7 @@ namespace
 {
 
 constexpr std::string_view SWEEP_PLAN_FORMAT =
-    R"(A plan is a YAML or JSON file. It can also generate topologies, sample, derive settings and choose metrics:
+    R"(A plan is a YAML or JSON file. It can also generate topologies, sample, and derive settings:
 
   scenario: lan
   settings: {member.disk: nvme}

@@ -76,7 +76,7 @@ string(JOIN "|" needed "(advice|advise|change|closed-form|import|input|lab|ladde
 list(FILTER studies INCLUDE REGEX "/(${needed})\\.cc$")
 string(JOIN "|" unused page-server built-page starter             # they serve, or read files
        ask-prometheus http-get                               # nothing leaves the browser
-       timers-report                                         # the page does not ask that
+       timers-report capacity-report                         # the page does not ask that
        lab-directories lab-mistakes submission download      # for the directories of labs
        advise timers class-grades)                                # they start processes
 list(FILTER studies EXCLUDE REGEX "/(${unused})\\.cc$")

@@ -83,8 +83,12 @@ LatexColumns(const study::ReportedSweep& sweep, const std::vector<std::string>& 
             ratios[pair.variant] = pair.ratio;
         }
     }
+    const auto& compared = comparison.compared;
+    const auto baseline = std::ranges::find_if(
+        sweep.points, [&](const auto& point) { return compared.IsBaseline(point); });
     columns.insert(columns.begin() + 1,
-                   {"Ratio to " + comparison.compared.baseline, [ratios](const auto& point) {
+                   {"Ratio to " + study::ChoiceWords(sweep, *baseline, compared.parameter),
+                    [ratios](const auto& point) {
                         return ratios.contains(&point) ? ratios.at(&point)
                                                        : study::PairedInterval();
                     }});
@@ -96,9 +100,13 @@ RowParameters(const study::ReportedSweep& sweep, const std::vector<std::string>&
 {
     auto parameters =
         names.empty() ? study::IndependentParameters(sweep) : std::vector<std::size_t>();
-    std::erase_if(parameters, [&sweep](std::size_t each) {
+    const auto isPooled = [&sweep](std::size_t each) {
         return sweep.sampled.contains(each) || sweep.generated.contains(each);
-    });
+    };
+    if (!std::ranges::all_of(parameters, isPooled))
+    {
+        std::erase_if(parameters, isPooled);
+    }
     for (const auto& name : names)
     {
         parameters.push_back(study::FindParameter(sweep, name));
@@ -163,7 +171,10 @@ SweepLatex(const study::ReportedSweep& sweep, const LatexChoice& choice)
         std::vector<std::string> cells;
         for (const auto parameter : parameters)
         {
-            cells.push_back(output::LatexText(study::ParameterValue(*points.front(), parameter)));
+            const auto& point = *points.front();
+            cells.push_back(output::LatexText(point.values[parameter].is_number()
+                                                  ? study::ParameterValue(point, parameter)
+                                                  : study::ChoiceWords(sweep, point, parameter)));
         }
         cells.insert(cells.end(), isPooled ? 1 : 0, std::to_string(points.size()));
         for (const auto& column : columns)

@@ -10,7 +10,7 @@ namespace etcdlab::report
 struct LatexChoice
 {
     std::vector<std::string> metrics = {}; //!< Columns of the sweep. Empty: all.
-    /// The parameters that make the rows. Empty: all but those that were sampled or generated.
+    /// The parameters that make the rows. Empty: all but those that were sampled or generated, if any remain.
     std::vector<std::string> rows = {};
 };
 

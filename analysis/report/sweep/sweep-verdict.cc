@@ -60,12 +60,14 @@ class VariantWords
                                m_baseline,
                                SpokenCount(all, "point"));
         }
+        const auto points = SpokenCount(all, "point");
         return fmt::format(
-            "With {}, {} at {} {}{}.",
+            "With {}, {} at {}{}.",
             more.second,
             advantage,
-            more.first == all && all > 1 ? "all" : fmt::format("{} of", more.first),
-            SpokenCount(all, "point"),
+            more.first < all || all == 1 ? fmt::format("{} of {}", more.first, points)
+            : all == 2                   ? "both points"
+                                         : "all " + points,
             fewer.first > 0 ? fmt::format(", and with {} at {}", fewer.second, fewer.first) : "");
     }
 

@@ -4,6 +4,7 @@
 #include "analysis/results/numbers/text.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace etcdlab::study
 {
@@ -42,7 +43,7 @@ ProgressText(std::uint64_t ended,
     {
         const double rate = static_cast<double>(ended - before) / elapsed;
         const auto left = static_cast<std::uint64_t>(
-            static_cast<double>(known - std::min(ended, known)) / rate + 0.5);
+            std::round(static_cast<double>(known - std::min(ended, known)) / rate));
         const auto two = [](std::uint64_t number) {
             return (number < 10 ? "0" : "") + std::to_string(number);
         };

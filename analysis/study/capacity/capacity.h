@@ -49,6 +49,8 @@ struct Capacity
 
     std::string scenario;
     Axis axis = RATE;
+    bool hasWorstLeaders =
+        false;            //!< Whether trials have the values of the worst of several leaders.
     std::string key = {}; //!< As for --set.
     std::vector<Objective> objectives = {};
     double within = 0; //!< The search ends when `best` and `limit` differ by less than this share.

@@ -116,6 +116,7 @@ class SettingAxis : public SearchAxis
         {
             const auto runs = RunEveryLeader(scenario, m_repeater.simulate);
             trial = TrialOf(scenario, runs, found.objectives, m_repeater);
+            found.hasWorstLeaders = runs.size() > 1 && !found.objectives.empty();
             found.transport = runs.front().facts.transport;
         }
         catch (const RunError& error)

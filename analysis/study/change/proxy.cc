@@ -25,7 +25,6 @@ ProxiesOwnNodes(Scenario scenario)
 void
 FollowLeaderByProxy(nlohmann::json& written, const Scenario& before, bool beside)
 {
-    constexpr std::uint64_t OTHER_PORT = 23790; // that of `etcd grpc-proxy`
     const auto config = before.proxy.value_or(ProxyConfig{});
     auto& proxy = written["proxy"];
     proxy["target_policy"] = "leader";
@@ -48,7 +47,7 @@ FollowLeaderByProxy(nlohmann::json& written, const Scenario& before, bool beside
     if (beside && port == config.listenPort &&
         TopologyRegistry::Make(before.topology.type)->MembersAreLocal())
     {
-        proxy["listen_port"] = OTHER_PORT;
+        proxy["listen_port"] = ProxyConfig::PORT_BESIDE_MEMBER;
     }
     if (before.client.endpoints != "proxy")
     {

@@ -152,7 +152,7 @@ ClientWays(const Scenario& given)
     proxy.proxy->targetPolicy = "leader";
     if (proxy.proxy->OnApiServers())
     {
-        proxy.proxy->listenPort = 12379; // beside a member that has 2379
+        proxy.proxy->listenPort = ProxyConfig::PORT_BESIDE_MEMBER;
     }
     ways.insert(ways.begin() + 1, {"leader proxy", proxy});
 

@@ -181,7 +181,7 @@ AxesOfMap(const ReportedSweep& sweep, const SweepComparison* comparison, output:
     {
         throw InputError("--heat-map",
                          "expected two different parameters on the axes, which are neither derived "
-                         "nor compared");
+                         "nor compared. Without --heat-map, --x can be a derived one");
     }
     std::erase(others, x);
     if (comparison != nullptr && comparison->variants.size() > 1)

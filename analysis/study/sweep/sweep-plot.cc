@@ -424,7 +424,9 @@ MakePlot(const ReportedSweep& all,
     ArrangeRows(figure);
     if (figure.choice.width == 0)
     {
-        figure.choice.width = figure.panels.size() > (figure.maps.empty() ? 3 : 1)
+        const bool hasNames =
+            !figure.maps.empty() && output::AreNames(figure.maps.begin()->second.rows);
+        figure.choice.width = hasNames || figure.panels.size() > (figure.maps.empty() ? 3 : 1)
                                   ? output::PAGE_WIDTH_MM
                                   : output::COLUMN_WIDTH_MM;
     }

@@ -356,11 +356,7 @@ WithTopology(const std::string& scenario, const std::string& topology)
         own.erase(key);
     }
     auto placed = DecodeJson(topology);
-    if (const auto member = own.value("member", Json::object());
-        Gives(member, "heartbeat_interval") || Gives(member, "election_timeout"))
-    {
-        placed.erase("member");
-    }
+    placed.erase("member"); // Timers that follow the RTTs would look like an effect of geography.
     placed.merge_patch(own);
     return EncodeJson(placed);
 }

@@ -263,10 +263,21 @@ VariedSweep(const SweepArguments& arguments)
 Sweep
 AmendedSweep(const SweepArguments& arguments)
 {
-    const auto label = FileCalled(arguments.files.front(), "plan").string();
+    const auto& name = arguments.files.front();
+    const auto isBuiltIn = [&name](const char* kind) { return ShippedFiles(kind).contains(name); };
+    const bool isScenario = isBuiltIn("scenario") && !isBuiltIn("plan");
+    const auto label = FileCalled(name, isScenario ? "scenario" : "plan").string();
     const auto text = ReadInputFile(label);
-    auto sweep = ReadSweepText(text, label); // Its errors have the lines of the file.
     const auto parsed = ParsePlan(text, label);
+    const auto& keys = parsed.document.value;
+    if (keys.is_object() && !keys.empty() && !keys.contains("axes") && !keys.contains("metrics") &&
+        !keys.contains("scenario"))
+    {
+        throw InputError(name,
+                         "expected a plan, which has axes and metrics. To sweep a scenario, add "
+                         "--vary KEY=V1,V2");
+    }
+    auto sweep = ReadSweepText(text, label); // Its errors have the lines of the file.
     const auto written = InOrderOfText(parsed, parsed.document.value, "");
     auto plan = written;
     PutOptions(arguments, plan);

@@ -79,7 +79,7 @@ TEST(SweepHeadline, GivesTheDistributionOfTheRatio)
 {
     EXPECT_EQ(ComparedText(RouteSweep({{10}, {20}, {10}, {15}, {10}, {40}})),
               "With route=proxy, writes are faster at all 3 points.\n"
-              "Mean write latency, healthy: the ratio of route=direct to route=proxy is 1.5 to 4, "
+              "Mean write latency: the ratio of route=direct to route=proxy is 1.5 to 4, "
               "with a median of 2.\n");
 }
 

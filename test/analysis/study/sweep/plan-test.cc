@@ -344,7 +344,7 @@ TEST(SweepPlan, SaysWhatIsWrong)
 {
     const std::pair<std::string, std::string> mistakes[] = {
         {"[]", "p.json:1: expected an object {...}, found an empty list"},
-        {R"({"metrics": {"mean": "/m"}})", "p.json:1: expected \"scenario\", which is missing"},
+        {R"({"metrics": {"mean": "/m"}, "axes": [{"grid": {"a": [1]}}]})", "p.json:1: expected \"scenario\", which is missing"},
         {R"({"scenario": "a.json"})", "p.json:1: expected \"metrics\", which is missing"},
         {R"({"scenario": "a.json", "metrics": {}})",
          "p.json:1: /metrics: expected at least one metric, found none"},

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-#include "analysis/report/capacity-report.h"
+#include "analysis/report/review/capacity-report.h"
 
 #include "analysis/output/text.h"
 #include "analysis/report/metric-words.h"
@@ -175,18 +175,21 @@ CapacityHeadline(const study::Capacity& capacity)
     if (!best)
     {
         const auto objectives = ObjectivesClause(capacity);
-        Headline headline{
-            fmt::format("{} {} at any {} that was tried.",
-                        capacity.scenario,
-                        objectives.empty() ? "does not keep up" : "does not meet the objectives",
-                        capacity.axis == study::Capacity::RATE ? "rate"
-                                                               : "value of " + capacity.key),
-            BeyondSentence(capacity)};
+        Headline headline{fmt::format(
+            "{} {} at any {} that was tried. {}",
+            capacity.scenario,
+            objectives.empty() ? "does not keep up" : "does not meet the objectives",
+            capacity.axis == study::Capacity::RATE ? "rate" : "value of " + capacity.key,
+            BeyondSentence(capacity))};
         headline.Add(LeadersOfCapacity(capacity));
         return headline;
     }
     Headline headline{LimitSentence(capacity)};
     headline.Add(LeadersOfCapacity(capacity));
+    headline.Add(
+        capacity.hasWorstLeaders
+            ? "That holds with every leader, and each value below is that of the worst one."
+            : "");
     const bool isRate = capacity.axis == study::Capacity::RATE;
     if (!isRate && !capacity.IsMonotonic())
     {
