@@ -254,7 +254,7 @@ if(GRPC_LIBRARY AND GRPC_PLUGIN AND Protobuf_FOUND AND absl_FOUND)
                    ${client}/etcd.pb.cc ${client}/etcd.grpc.pb.cc)
     set_target_properties(etcdlab-client PROPERTIES UNITY_BUILD OFF)
     target_include_directories(etcdlab-client SYSTEM PRIVATE ${PROJECT_BINARY_DIR})
-    target_compile_options(etcdlab-client PRIVATE ${ETCDLAB_COMMAND_FLAGS})
+    target_compile_options(etcdlab-client PRIVATE ${ETCDLAB_COMMAND_FLAGS} -Wno-cpp) # Debian's Abseil includes <ciso646>
     target_link_libraries(etcdlab-client PRIVATE ${ETCDLAB_PURE_PARTS} ${GRPC_LIBRARY} grpc gpr absl::synchronization
                           protobuf::libprotobuf)
 else()

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
 # How many instructions a run takes, counted by callgrind, and how many it may take. The count does not depend on the machine's speed
-# or on what else it does. It does depend on the compiler and on ns-3: the limits are a tenth above what Debian 12 needs.
+# or on what else it does. It does depend on the compiler and on ns-3: the limits are a tenth above what GCC 16 and
+# Debian 12 need.
 #
 #   test/instructions.sh PROGRAM
 set -euo pipefail
@@ -51,8 +52,8 @@ many=$(baseline tcp 200)
 row 'a put, transport "tcp"' $(((many - few) / 100 / 1000)) 4150
 few=$(lan 1000)
 many=$(lan 3000)
-row 'a put in a LAN at 1000/s' $(((many - few) / 2000 / 1000)) 81
+row 'a put in a LAN at 1000/s' $(((many - few) / 2000 / 1000)) 76
 few=$(idle 2)
 many=$(idle 6)
-row 'an idle second of five members' $(((many - few) / 200 / 1000)) 840
+row 'an idle second of five members' $(((many - few) / 200 / 1000)) 810
 exit $failed

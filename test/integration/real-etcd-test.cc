@@ -128,7 +128,7 @@ class RealEtcd
     pid_t m_pid = 0;
 };
 
-/// Reads protobuf fields one after the other.
+/// Reads protobuf fields one after the other. Other bytes, such as a change of members has, give nonsense.
 class Fields
 {
   public:
@@ -156,7 +156,7 @@ class Fields
         if ((tag & 7) == 2)
         {
             field.bytes = m_bytes.substr(0, field.value);
-            m_bytes.remove_prefix(field.value);
+            m_bytes.remove_prefix(field.bytes.size());
         }
         return field;
     }
@@ -179,16 +179,17 @@ class Fields
     std::uint64_t Varint()
     {
         std::uint64_t value = 0;
-        for (int shift = 0;; shift += 7)
+        for (int shift = 0; More() && shift < 64; shift += 7)
         {
             const auto byte = static_cast<unsigned char>(m_bytes.front());
             m_bytes.remove_prefix(1);
             value |= std::uint64_t{byte & 0x7fU} << shift;
             if (byte < 0x80)
             {
-                return value;
+                break;
             }
         }
+        return value;
     }
 
     std::string_view m_bytes;

@@ -82,6 +82,7 @@ class Package(InEmptyDirectory):
         loaded = etcdlab.load("a.db", {"path": MEAN, "name": "write_mean_ms"})
         self.assertEqual(set(loaded), {*made, "path", "name"})
         self.assertEqual([list(loaded["path"]), list(loaded["name"])], [list(made["mean"])] * 2)
+        self.assertEqual(list(etcdlab.load("a.db", ["write_mean_ms"])["write_mean_ms"]), list(made["mean"]))
         pathlib.Path("plan.json").write_text(made.attrs["plan"], encoding="utf-8")
         self.assertEqual(list(etcdlab.sweep("plan.json")["mean"]), list(made["mean"]))
 
