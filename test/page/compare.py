@@ -228,7 +228,7 @@ class Compare(Comparing):
             etcdlab.session.open({ ...situation, compare: { ...situation.compare, vary } });""")
         self.wait(lambda: self.find("#vary").get_attribute("data-seeds") not in (None, "0"))
         self.assertEqual(self.find("#varied").get_attribute("value"), "links.dub-par.rtt")
-        self.assertIn("B is faster", self.text("#compared"))
+        self.assertIn("With B, writes are faster", self.text("#compared"))
         self.assertNotRegex(self.saved(self.pick, "#export", "Report").decode(), "<button|<input|file:|127.0.0.1")
 
     def test_the_sites_follow_through_the_tabs(self):

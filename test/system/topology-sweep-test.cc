@@ -205,6 +205,15 @@ TEST_F(TopologySweep, AFaultsParameterCanVary)
     EXPECT_EQ(points[1]["parameters"]["faults_0_for_ms"], 5000);
 }
 
+// A stacked API server has no other member than its own.
+TEST_F(TopologySweep, ATableShowsWhatLastsUntilARepair)
+{
+    Output("sweep stacked --fault crash:leader@5s -n 1 --vary client.timeout=5s,6s");
+    EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                        "5s & until repair",
+                        Output("export latex results/stacked.db --y cut_off_ms"));
+}
+
 TEST_F(TopologySweep, LatencyOverTimeHasAGapDuringAnOutage)
 {
     Output("run leader-crash");

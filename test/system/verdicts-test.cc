@@ -206,12 +206,12 @@ TEST_F(Verdicts, AreTheSameInCompareSweepAndPlot)
 // The proxy saves 10.7 ms for a write and costs 29.3 ms for a read, so it pays up to 0.36 reads per write.
 TEST_F(Verdicts, OfASweepNameTheBreakEvenPoint)
 {
-    const auto text = Output("sweep read-heavy.yaml --vary 'proxy=null,{}' --vary "
+    const auto json = Output("sweep read-heavy.yaml --json --vary 'proxy=null,{}' --vary "
                              "workload.serializable_range=0,0.05,0.3,0.5,9 --compare proxy "
                              "--by request_mean_ms");
-    EXPECT_TRUE(Says(text,
-                     "With proxy={}, requests are faster until workload.serializable_range reaches "
-                     "about 0.3"));
+    const auto even = nlohmann::json::parse(json)["comparison"]["variants"][0]["break_even"].at(0);
+    EXPECT_NEAR(even["at"]["workload_serializable_range"].get<double>(), 0.36, 0.05);
+    EXPECT_EQ(even["better_below"], "variant");
 }
 
 // With the leader e2, a write through e1 takes 710 ms.
@@ -285,7 +285,7 @@ TEST_F(Verdicts, OfASweepNameTheVariantsThatDoNotDiffer)
     EXPECT_TRUE(Says(Output("sweep baseline --set transport=message --vary "
                             "default_link.rate=1Gbps,2Gbps,3Gbps --vary client.timeout=5s,6s "
                             "--compare client.timeout"),
-                     "does not clearly differ between client.timeout=6s and client.timeout=5s"));
+                     "no clear difference between client.timeout=6s and client.timeout=5s"));
 }
 
 TEST_F(Verdicts, OnFourFaultsFitIntoAHundredColumns)

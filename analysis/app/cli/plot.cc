@@ -302,9 +302,8 @@ AddPlotCommand(CLI::App& app)
     command->add_option(
         "--y-label", choice.yLabel, "The label of the y axis [from the metric's name]");
     command
-        ->add_option("--width",
-                     choice.width,
-                     "Width in mm [85, a journal's column; 175 for more than three panels]")
+        ->add_option(
+            "--width", choice.width, "Width in mm [85, a journal's column; 175 for larger figures]")
         ->check(CLI::Range(40, 1000));
     command->add_option("--height", choice.height, "Height in mm [depends on the number of panels]")
         ->check(CLI::Range(30, 1000));

@@ -24,11 +24,37 @@ struct LatexColumn
 {
     std::string head;
     std::function<study::PairedInterval(const study::ReportedPoint&)> valueAt;
+    std::optional<std::size_t> metric = {}; //!< Unset for a ratio.
 };
+
+/// With three digits, or as many more as it takes to tell the limits apart.
+std::string
+LatexInterval(const study::PairedInterval& value)
+{
+    const double width = value.high - value.low;
+    if (width <= std::abs(value.estimate) * 1e-6)
+    {
+        return ThreeDigits(value.estimate);
+    }
+    const auto decimalsOf = [](double number) {
+        return -static_cast<int>(std::floor(std::log10(number)));
+    };
+    const int decimals =
+        std::max({0, decimalsOf(width), decimalsOf(std::max(std::abs(value.estimate), width)) + 2});
+    return fmt::format(
+        "{0:.{3}f} [{1:.{3}f}, {2:.{3}f}]", value.estimate, value.low, value.high, decimals);
+}
 
 std::string
 LatexCell(const LatexColumn& column, const RowPoints& points)
 {
+    const auto isLasting = [&column](const auto* point) {
+        return point->lasting.contains(*column.metric);
+    };
+    if (column.metric && std::ranges::any_of(points, isLasting))
+    {
+        return "until repair";
+    }
     std::vector<study::PairedInterval> values;
     double sum = 0;
     for (const auto* point : points)
@@ -50,10 +76,8 @@ LatexCell(const LatexColumn& column, const RowPoints& points)
         return fmt::format(
             "{} ({}--{})", mean, ThreeDigits(least.estimate), ThreeDigits(most.estimate));
     }
-    const auto& [count, estimate, low, high] = values.front();
-    return count > 1 && std::isfinite(high)
-               ? fmt::format("{} [{}, {}]", mean, ThreeDigits(low), ThreeDigits(high))
-               : mean;
+    const auto& value = values.front();
+    return value.count > 1 && std::isfinite(value.high) ? LatexInterval(value) : mean;
 }
 
 std::vector<LatexColumn>
@@ -63,9 +87,9 @@ LatexColumns(const study::ReportedSweep& sweep, const std::vector<std::string>& 
     for (const auto& name : metrics.empty() ? sweep.metrics : metrics)
     {
         const auto metric = study::FindMetric(sweep, name);
-        columns.push_back(
-            {study::MetricAtPath(study::ColumnMetric(sweep, metric).path, name).AxisLabel(),
-             [metric](const auto& point) { return study::PlainMean(point, metric); }});
+        columns.push_back({study::ColumnMetric(sweep, metric).AxisLabel(),
+                           [metric](const auto& point) { return study::PlainMean(point, metric); },
+                           metric});
     }
     if (sweep.compare.empty())
     {

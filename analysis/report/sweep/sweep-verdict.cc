@@ -19,6 +19,17 @@ namespace
 /// More break-even points of a variant are not listed.
 constexpr std::size_t MAX_BREAK_EVEN_ROWS = 12;
 
+/// Only a primary metric may speak for its whole group, as in "the cluster is more available".
+std::string
+AdvantageIn(const study::MetricInfo& metric)
+{
+    if (metric.use == study::MetricUse::PRIMARY || metric.source == study::MetricSource::LATENCY)
+    {
+        return metric.advantage;
+    }
+    return metric.name + (metric.moreIsBetter ? " is higher" : " is lower");
+}
+
 /// The words about one variant.
 class VariantWords
 {
@@ -34,7 +45,7 @@ class VariantWords
 
     std::string Winners() const
     {
-        const auto& advantage = m_comparison.metric.advantage;
+        const auto advantage = AdvantageIn(m_comparison.metric);
         if (m_comparison.free.size() == 1 && m_variant.breakEvens.size() == 1)
         {
             const auto& even = m_variant.breakEvens.front();
@@ -54,7 +65,7 @@ class VariantWords
         const auto all = m_variant.pairs.size();
         if (more.first == 0)
         {
-            return fmt::format("{} does not clearly differ between {} and {} at any of {}.",
+            return fmt::format("{}: no clear difference between {} and {} at any of {}.",
                                m_comparison.metric.label,
                                m_own,
                                m_baseline,
@@ -293,10 +304,8 @@ BreakEvenText(const study::SweepComparison& comparison, const study::BreakEven& 
 {
     const auto along = comparison.along.value();
     const auto [unit, perCell] = UnitOfParameter(comparison.sweep, along);
-    const double gap =
-        even.after->values[along].get<double>() - even.before->values[along].get<double>();
-    constexpr double STEPS_IN_GAP = 2.5; // at least
-    const double step = std::pow(10, std::floor(std::log10(gap * perCell / STEPS_IN_GAP)));
+    constexpr double STEPS_IN_SPAN = 2.5; // at least
+    const double step = std::pow(10, std::floor(std::log10(even.span * perCell / STEPS_IN_SPAN)));
     return TrimmedNumber(std::round(even.x * perCell / step) * step, 9) +
            (unit.empty() || unit.starts_with('/') ? "" : " ") + unit;
 }

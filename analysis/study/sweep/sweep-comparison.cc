@@ -101,6 +101,33 @@ BreakEvenAxis(const ReportedSweep& sweep, std::vector<std::size_t> free)
         free, {}, [&sweep](std::size_t each) { return DistinctValues(sweep, each).size(); });
 }
 
+/// The pairs along one parameter, by its value.
+using PairLine = std::vector<std::pair<double, const PointPair*>>;
+
+/// @param line its ends have opposite signs, and the pairs between them have no clear one
+BreakEven
+BreakEvenIn(const SweepComparison& comparison, const PairLine& line)
+{
+    const bool beginsAbove = line.front().second->Sign() > 0;
+    const auto isAsFirst = [beginsAbove](const auto& each) {
+        return (each.second->difference.estimate > 0) == beginsAbove;
+    };
+    // The estimates may cross more than once, so the interpolation spans all their crossings.
+    const auto& [from, before] = *std::prev(std::ranges::find_if_not(line, isAsFirst));
+    const auto& [to, after] = *std::find_if(line.rbegin(), line.rend(), isAsFirst).base();
+    const auto meanAt = [&](const PointPair* pair) {
+        return MetricAt(*pair->baseline, comparison.column).mean;
+    };
+    const double gap = before->difference.estimate;
+    const double share = gap / (gap - after->difference.estimate);
+    return {.before = line.front().second->variant,
+            .after = line.back().second->variant,
+            .x = std::lerp(from, to, share),
+            .y = std::lerp(meanAt(before), meanAt(after), share),
+            .span = to - from,
+            .isVariantBetterBefore = beginsAbove == comparison.metric.moreIsBetter};
+}
+
 std::vector<BreakEven>
 BreakEvensOf(const SweepComparison& comparison, std::size_t along, const VariantPairs& variant)
 {
@@ -110,30 +137,25 @@ BreakEvensOf(const SweepComparison& comparison, std::size_t along, const Variant
     std::map<std::vector<nlohmann::json>, std::map<double, const PointPair*>> lines;
     for (const auto& pair : variant.pairs)
     {
-        if (pair.Sign() != 0)
+        if (pair.difference.count > 0)
         {
             lines[rest.ConditionsAt(*pair.variant)][pair.variant->values[along]] = &pair;
         }
     }
-    const auto meanAt = [&](const PointPair* pair) {
-        return MetricAt(*pair->baseline, comparison.column).mean;
-    };
     std::vector<BreakEven> found;
     for (const auto& [conditions, line] : lines)
     {
-        for (auto last = line.begin(), next = std::next(last); next != line.end(); last = next++)
+        PairLine sinceClear;
+        for (const auto& [x, pair] : line)
         {
-            const auto& [from, before] = *last;
-            const auto& [to, after] = *next;
-            if (before->Sign() != after->Sign())
+            sinceClear.emplace_back(x, pair);
+            if (pair->Sign() * sinceClear.front().second->Sign() < 0)
             {
-                const double gap = before->difference.estimate;
-                const double share = gap / (gap - after->difference.estimate);
-                found.push_back({before->variant,
-                                 after->variant,
-                                 std::lerp(from, to, share),
-                                 std::lerp(meanAt(before), meanAt(after), share),
-                                 (gap > 0) == comparison.metric.moreIsBetter});
+                found.push_back(BreakEvenIn(comparison, sinceClear));
+            }
+            if (pair->Sign() != 0)
+            {
+                sinceClear = {{x, pair}};
             }
         }
     }
@@ -252,11 +274,14 @@ CompareSweep(const ReportedSweep& sweep,
         {
             continue;
         }
-        PointPair pair{variant, baseline};
-        pair.isTradeOff = VerdictOf(both[0].runs, both[1].runs).kind == Verdict::TRADE_OFF;
+        const auto verdict = VerdictOf(both[0].runs, both[1].runs).kind;
         for (const auto& [each, metric] : metrics)
         {
-            byColumn[each].push_back(CompareRunsOfPair(pair, both, metric));
+            auto pair = CompareRunsOfPair({variant, baseline}, both, metric);
+            pair.isTradeOff = verdict == Verdict::TRADE_OFF ||
+                              (verdict == Verdict::BETTER && pair.outcome == Contrast::WORSE) ||
+                              (verdict == Verdict::WORSE && pair.outcome == Contrast::BETTER);
+            byColumn[each].push_back(pair);
         }
     }
     SweepComparison comparison{sweep, compared};

@@ -4,8 +4,8 @@
 // The user names the parameter, and one of its values is the baseline. Each other point is paired with the
 // baseline's point under the same conditions, and the two are compared as `compare` does it. Along a
 // numeric condition, a break-even point lies between the nearest pairs whose differences have opposite
-// signs and intervals without zero. It is interpolated linearly in the difference, which is exact for
-// latencies that are sums of RTTs.
+// signs and intervals without zero. There, it is interpolated linearly where the estimates change sign,
+// which is exact for latencies that are sums of RTTs.
 #pragma once
 
 #include "analysis/study/sweep/sweep-metrics.h"
@@ -36,7 +36,7 @@ struct PointPair
     PairedInterval difference = {};
     PairedInterval ratio = {};
     std::vector<double> ratiosByLeader = {}; //!< Empty if the runs have one leader.
-    /// Whether the variant is better in some primary metric and worse in another.
+    /// Whether the primary metrics disagree with each other, or with `outcome`.
     bool isTradeOff = false;
 
     /// Of the difference, if its interval excludes zero; otherwise 0.
@@ -47,8 +47,9 @@ struct BreakEven
 {
     const ReportedPoint* before = nullptr; //!< The variant's last point with a clear sign.
     const ReportedPoint* after = nullptr;
-    double x = 0; //!< In the unit of its column.
-    double y = 0; //!< The metric there.
+    double x = 0;    //!< In the unit of its column.
+    double y = 0;    //!< The metric there.
+    double span = 0; //!< The distance of the two values between which it was interpolated.
     bool isVariantBetterBefore = false;
 };
 

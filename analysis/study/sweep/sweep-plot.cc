@@ -407,7 +407,7 @@ MakePlot(const ReportedSweep& all,
             : isLatency ? "expected successful requests, found none"
             : figure.choice.baseline
                 ? "expected results to compare in the column " + figure.choice.metrics.front() +
-                      ", found none. A ratio needs a baseline other than zero"
+                      ", found none. A ratio needs bounded values, and a baseline other than zero"
                 : "expected runs with numbers in the column " + figure.choice.metrics.front() +
                       (figure.choice.along.empty() ? "" : " and in " + figure.choice.x) +
                       ", found none");

@@ -83,6 +83,21 @@ TEST(SweepHeadline, GivesTheDistributionOfTheRatio)
               "with a median of 2.\n");
 }
 
+TEST(SweepHeadline, ASecondaryMetricSpeaksOnlyForItself)
+{
+    auto sweep = RouteSweep({{10, 10}, {20, 20}, {10, 10}, {15, 15}});
+    sweep.metrics = {"outage_ms"};
+    sweep.paths = {MetricNamed("outage_ms").path};
+    for (auto& point : sweep.points)
+    {
+        point.replications = {{0, 1}};
+        std::ranges::for_each(point.metrics[0], [](double& value) { value *= 1000; });
+    }
+    EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                        "With route=proxy, outage_ms is lower at both points.",
+                        ComparedText(sweep));
+}
+
 // The difference goes from +30 at rtt=1 to -10 at rtt=2, so it is 0 at 1.75.
 TEST(SweepHeadline, InterpolatesTheBreakEvenPoint)
 {
@@ -91,6 +106,19 @@ TEST(SweepHeadline, InterpolatesTheBreakEvenPoint)
     EXPECT_DOUBLE_EQ(comparison.variants.at(0).breakEvens.at(0).x, 1.75);
     EXPECT_TRUE(ComparedText(sweep).starts_with(
         "With route=proxy, writes are faster until rtt reaches about 1.8, and with route=direct"));
+}
+
+// The differences are 30, 1, -1 and -3, but only the first and the last are clear.
+TEST(SweepHeadline, UnclearPointsPlaceTheBreakEvenPoint)
+{
+    auto sweep =
+        RouteSweep({{10, 10}, {40, 40}, {10, 10}, {10, 12}, {10, 10}, {8, 10}, {10, 10}, {7, 7}});
+    for (auto& point : sweep.points)
+    {
+        point.replications = {{0, 1}};
+    }
+    const auto comparison = CompareSweep(sweep, FindCompared(sweep, "route"));
+    EXPECT_DOUBLE_EQ(comparison.variants.at(0).breakEvens.at(0).x, 2.5);
 }
 
 TEST(SweepHeadline, NoiseIsNoBreakEvenPoint)
@@ -102,7 +130,7 @@ TEST(SweepHeadline, NoiseIsNoBreakEvenPoint)
     }
     EXPECT_TRUE(
         CompareSweep(sweep, FindCompared(sweep, "route")).variants.at(0).breakEvens.empty());
-    EXPECT_PRED_FORMAT2(testing::IsSubstring, "does not clearly differ", ComparedText(sweep));
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "no clear difference", ComparedText(sweep));
 }
 
 TEST(SweepHeadline, NamesNoWinnerWithoutTheOtherPrimaryMetrics)
