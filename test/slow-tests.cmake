@@ -7,6 +7,7 @@ set(ETCDLAB_SLOW_TESTS
     Install.TheFitted* Install.Todays* OrdinaryMachines.DelayWatchesAlikeOverBothTransports
     # Statistics over many runs.
     *LeaderLossTrials.AreDistributed* *ElectionRtt.IsToldByThePage* *ElectionThreshold.* WatchLinks.ForetellsFalseElections*
+    Outcomes.OfALeadershipThatFlaps*
     Crash.NothingAcknowledgedIsLostWhenAllMembersDieAtOnce Program.AdviseFindsTimers Program.FitFindsDelaysAndProxyCost
     SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy* TopologySweep.TheProxyStopsPaying*
     # Further seeds and inputs of tests that run with their first ones by default.

@@ -162,6 +162,7 @@ TEST(NetworkInterface, IsSharedByAllConnectionsOfItsNode)
                                  "client.balancer=pinned",
                                  "client.pinned_endpoint=e1",
                                  "workload.rate=5/s",
+                                 "workload.arrivals=even",
                                  "workload.count=30",
                                  "workload.value_size=25kB"});
     EXPECT_NEAR(run.result.facts.lines.at("e1:out").all.utilization, 5 * 0.104, 0.03);

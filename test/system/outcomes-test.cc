@@ -101,7 +101,7 @@ TEST(Outcomes, OfALeadershipThatFlapsAreItsChanges)
         "default_link": { "rtt": "180ms", "jitter": "40ms", "loss": "20%" },
         "links": { "a1-a2": { "rtt": "1ms" }, "api-a1": { "rtt": "1ms" }, "api-a2": { "rtt": "1ms" } },
         "member": { "disk": "ssd", "cpu": "ideal", "version": "3.4" }, "leader": "b",
-        "workload": { "rate": "5/s", "count": 3000, "warmup": 30 }
+        "workload": { "rate": "5/s", "count": 12000, "warmup": 30 }
     })",
                                      "flapping.json",
                                      {});
@@ -109,11 +109,12 @@ TEST(Outcomes, OfALeadershipThatFlapsAreItsChanges)
     scenario.transport = "tcp";
     const auto withPackets = RunChecked(scenario).summary.facts.outcomes.value().elections.size();
     const auto& outcomes = run.summary.facts.outcomes.value();
-    // In ten minutes, the leader is lost every 10 s or so: whenever a few heartbeats in a row are.
+    // In 40 minutes, the leader is lost every 10 s or so: whenever a few heartbeats in a row are.
+    // Two such counts of about 300 differ by chance with a standard deviation of 25.
     EXPECT_NEAR(
-        static_cast<double>(outcomes.elections.size()), static_cast<double>(withPackets), 15);
-    EXPECT_GT(outcomes.leaderChanges, 45U);
-    EXPECT_GT(outcomes.leaderless, 30s);
+        static_cast<double>(outcomes.elections.size()), static_cast<double>(withPackets), 60);
+    EXPECT_GT(outcomes.leaderChanges, 180U);
+    EXPECT_GT(outcomes.leaderless, 120s);
     EXPECT_NE(Printed(report::RunDocument(run.summary)).find("\n  Leader "), std::string::npos)
         << Printed(report::RunDocument(run.summary));
 }
