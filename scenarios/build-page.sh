@@ -55,8 +55,11 @@ page=build/page
 mkdir -p "$page"
 cp build/web/engine.js build/web/engine.wasm "$page"
 source=$(git -c safe.directory='*' remote get-url origin 2>/dev/null | sed -nE 's|^(https?://)([^/]*@)?|\1|p' || true)
-node -e 'require("./build/web/engine.js")({ tell: (page) => process.stdout.write(page) })
-    .then((engine) => engine.ccall("Answer", null, ["string", "string"], ["", ""]))' |
+node -e 'require("./build/web/engine.js")({ tell: (page) => process.stdout.write(page) }).then((engine) => {
+        const call = (name, ...texts) => engine.ccall(name, null, ["string", "string"], texts);
+        for (const file of process.argv.slice(1)) call("InstallLab", file.split("/")[2], fs.readFileSync(file, "utf8"));
+        call("Answer", "", "");
+    })' scenarios/labs/*/lab.json |
     sed "s|</body></html>\$||${source:+; s|\(<span id=\"source\">\)[^<]*|\1$source|}" >"$page/begin"
 end='</body></html>'
 inert() { printf '<script type="text/plain" id="%s">' "$1"; cat; echo "</script>"; } # text that nobody runs

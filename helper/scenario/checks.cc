@@ -4,6 +4,7 @@
 #include "helper/scenario/check-leadership.h"
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
+#include "model/base/option-hint.h"
 #include "model/etcd/store/retention.h"
 #include "model/fault/fault-checks.h"
 #include "model/storage/sync-times.h"
@@ -416,10 +417,11 @@ class Checker
             }
             if (!made->GetScript() && workload.rate > 0 && workload.concurrency != 1)
             {
-                throw SettingError("concurrency",
-                                   "cannot be combined with a rate, because an open-loop workload "
-                                   "does not wait for responses: remove one of them (--set "
-                                   "workload.concurrency=1 resets this one)");
+                throw SettingError(
+                    "concurrency",
+                    "cannot be combined with a rate, because an open-loop workload "
+                    "does not wait for responses: remove one of them" +
+                        OptionHint(" (--set workload.concurrency=1 resets this one)"));
             }
             if (workload.rate == 0 && workload.burst > 1)
             {
@@ -448,7 +450,7 @@ class Checker
         {
             Fail("/until",
                  Mismatch("a workload with a steady state",
-                          found + " (--set until=null removes this setting)"));
+                          found + OptionHint(" (--set until=null removes this setting)")));
         }
     }
 

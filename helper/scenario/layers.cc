@@ -9,6 +9,7 @@
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
 #include "model/base/nearest.h"
+#include "model/base/option-hint.h"
 
 #include <algorithm>
 #include <cstring>
@@ -193,7 +194,7 @@ SettingLabel(const std::string& setting)
         setting.size() <= LONGEST && std::none_of(setting.begin(), setting.end(), [](char c) {
             return static_cast<unsigned char>(c) < 0x20 || c == 0x7f;
         });
-    return "--set " + (plain ? setting : Quoted(setting));
+    return OptionHint("--set ") + (plain ? setting : Quoted(setting));
 }
 
 /// Parse a setting's value. Its root has the pointer "".
@@ -387,8 +388,10 @@ class Loader
         }
         if (document.value.contains("scenario") && document.value.contains("axes"))
         {
-            document.Fail("/axes",
-                          Mismatch("a scenario", "a plan, which `etcdlab sweep --dry-run` checks"));
+            document.Fail(
+                "/axes",
+                Mismatch("a scenario",
+                         "a plan" + OptionHint(", which `etcdlab sweep --dry-run` checks")));
         }
         for (const auto& [pointer, place] : document.places)
         {

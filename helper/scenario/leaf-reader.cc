@@ -5,6 +5,7 @@
 #include "model/base/contains.h"
 #include "model/base/cpu-profile.h"
 #include "model/base/json-text.h"
+#include "model/base/option-hint.h"
 #include "model/base/table-numbers.h"
 #include "model/storage/disk-profile.h"
 
@@ -537,8 +538,9 @@ LeafReader::ReadPair(const std::string& name, const std::string& at, const Scena
                           unknown,
                           nodes) +
                       (document.FileOf("/topology").empty()
-                           ? "; the links must match the new nodes. To connect all of them, add "
-                             "--set links=null --set default_link.rtt=50ms"
+                           ? "; the links must match the new nodes" +
+                                 OptionHint(". To connect all of them, add --set links=null --set "
+                                            "default_link.rtt=50ms")
                            : ""));
     }
     if (readings.size() > 1)

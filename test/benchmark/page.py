@@ -48,7 +48,7 @@ TABLE = """
     const spots = Array.from({ length: %d }, (_, i) => [Math.cos, Math.sin].map((part) => 3 * i * part(i)));
     const table = spots.flatMap(([x, y], i) => spots.slice(0, i)
       .map(([u, v], j) => `site-${i},site-${j},${Math.hypot(x - u, y - v).toFixed(1)}`)).join("\\n");
-    etcdlab.session.open({ view: "messages" }).then(() => setTimeout(() => {
+    etcdlab.session.open({ view: "cluster" }).then(() => setTimeout(() => {
       const begin = performance.now();
       new MutationObserver(() => arguments[0](performance.now() - begin))
         .observe(document.getElementById("sites"), { childList: true });

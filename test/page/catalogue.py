@@ -34,7 +34,7 @@ class CatalogueOnProgram(OnProgram, Student):
         self.assertEqual(self.find("[name=slower_ms]").get_property("value"), "12345")
         self.assertEqual(self.grades()[2:], ["✓ 2 / 2", "✕ 0 / 1"])
 
-    def test_answers_to_another_edition_of_a_lab_are_not_shown(self):
+    def test_answers_to_another_edition_of_a_lab_are_kept_without_their_grades(self):
         self.open("lab=01-arithmetic")
         self.fill(left_out="quorum")
         self.check()
@@ -42,7 +42,8 @@ class CatalogueOnProgram(OnProgram, Student):
             const key = "etcdlab lab 01-arithmetic work";
             localStorage.setItem(key, JSON.stringify({ ...JSON.parse(localStorage.getItem(key)), edition: "old" }));""")
         self.open("lab=01-arithmetic")
-        self.assertEqual((self.find("[name=left_out]").get_property("value"), self.text("#total")), ("", "5 points"))
+        self.assertEqual(self.find("[name=left_out]").get_property("value"), "quorum")
+        self.assertEqual(self.text("#total"), "5 points")
 
     def test_progress_lasts_until_a_reload_if_the_storage_is_full(self):
         self.open("view=learn")

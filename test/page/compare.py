@@ -22,9 +22,9 @@ class Comparing:
 
     def compared(self, action, *arguments):
         """Do something, and return the headline when the comparison after it is complete."""
-        before = self.state("situation")
+        before = self.state("work"), self.state("route.view")
         action(*arguments)
-        self.wait(lambda: self.state("situation") != before or self.state("trouble"))
+        self.wait(lambda: (self.state("work"), self.state("route.view")) != before or self.state("trouble"))
         self.assertEqual(self.state("trouble"), "")
         return self.headline()
 
@@ -88,7 +88,7 @@ class Compare(Comparing):
         self.assertNotIn("measured", self.text("#breakdown"))
         self.assertIn("440 ms in A and 270 ms in B", self.compared(self.press, "#side-B [data-key=e3]"))
         self.assertEqual(self.texts("#differences tbody th"), ["Proxy", "Initial leader"])
-        self.assertIn("from 440 ms to 180 ms", self.compared(self.browser.back))
+        self.assertIn("from 440 ms to 180 ms", self.compared(self.press, "#undo"))
         self.type("#side-A [data-key='api e2']", "far", Keys.ENTER)
         self.assertIn("far", self.wait(lambda: self.text("#error")))
 
@@ -113,8 +113,9 @@ class Compare(Comparing):
         self.change(self.type, "#map [data-key='api e1']", "100", Keys.ENTER)
         self.assertIn("400 ms in A and 210 ms in B", self.compared(self.press, "#tabs [data-key=compare]"))
         self.compared(self.press, "#tabs [data-key=cluster]")
-        self.assertEqual(self.compared(self.press, "#pin"), "A and B are the same scenario.")
-        self.assertEqual(self.text("#breakdown").count("mean 400 ms"), 2)
+        self.assertEqual(self.text("#pin"), "Compare with B")
+        self.assertIn("400 ms in A and 210 ms in B", self.compared(self.press, "#pin"))
+        self.assertEqual(self.compared(self.pick, "#side-B h2 button", "Copy of A"), "A and B are the same scenario.")
         self.assertIn("from 400 ms to 210 ms", self.compared(self.pick, "#side-B h2 button", "A with a leader proxy"))
 
     def test_a_varied_setting_gives_the_numbers_of_its_commands(self):
@@ -189,7 +190,7 @@ class Compare(Comparing):
         self.paste("dub par 18\ndub waw 41\npar waw 27\n")
         self.wait(lambda: self.find("#use").get_attribute("aria-disabled") != "true")
         self.press("#use")
-        self.wait(lambda: self.state("situation.view") == "sites")
+        self.wait(lambda: self.state("route.view") == "sites")
         self.wait_until_simulated()
 
     # With the leader in par, a write waits 18 ms for dub. It takes 18 ms from par, 36 from dub and 45 from waw.
@@ -220,12 +221,12 @@ class Compare(Comparing):
         self.assertEqual(self.find("#side-A [data-key='dub waw']").get_attribute("value"), "40")
         self.compared(self.find("#side-A [data-key='add par']").send_keys, Keys.ENTER)
         self.compared(self.press, "#side-A [data-key='add waw']")
-        self.assertEqual(self.texts("#side-A .member"), ["dub1", "par1", "par2", "waw1", "waw2"])
+        self.assertEqual(self.texts("#side-A .member"), ["e1", "e2", "par2", "e3", "waw2"])
         self.assert_means_are([32.5])  # (36 + 18 + 18.5 + 45 + 45) / 5
         self.browser.execute_script("""
-            const { situation } = etcdlab.state;
+            const { compare } = etcdlab.state.work;
             const vary = { setting: "links.dub1-par1.rtt", from: 18, to: 20 };
-            etcdlab.session.open({ ...situation, compare: { ...situation.compare, vary } });""")
+            etcdlab.session.open({ ...etcdlab.state.work, view: "compare", compare: { ...compare, vary } });""")
         self.wait(lambda: self.find("#vary").get_attribute("data-seeds") not in (None, "0"))
         self.assertEqual(self.find("#varied").get_attribute("value"), "links.dub-par.rtt")
         self.assertIn("With B, writes are faster", self.text("#compared"))

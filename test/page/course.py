@@ -18,10 +18,6 @@ LABS = len(list(ROOT.glob("scenarios/labs/*/lab.json")))
 
 
 class Student(Page):
-    def tearDown(self):
-        self.browser.execute_script("localStorage.clear()")
-        super().tearDown()
-
     def fill(self, **answers):
         for key, answer in answers.items():
             field = self.find(f"#worksheet [name={key}]")
@@ -115,12 +111,10 @@ class CourseOnProgram(OnProgram, Student):
     def test_the_grade_of_a_cluster_lasts_until_it_changes(self):
         self.open("lab=05-leader-placement")
         self.find("#checks")
-        self.assertEqual(self.state("mayChange"), ["leader"])
         self.choose("e3", "Make leader")
         self.check()
         self.assertEqual(self.grades()[-1], "✓ 2 / 2")
         self.follow("#task dd a")
-        self.assertIsNone(self.state("mayChange"))
         self.follow(".crumbs a")  # from the topic back to the lab
         self.assertEqual(self.find("#checks .grade").text, "✓ 2 / 2")
         self.press("#pin")

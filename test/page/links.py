@@ -13,9 +13,9 @@ CHANGED = {"extends": "baseline", "transport": "message", "leader": "e1",
            "description": "Zürich & <b>\"Genève\"</b> 50% #1"}
 
 
-def packed(situation):
+def packed(content):
     """What follows # in a link."""
-    return "1" + base64.urlsafe_b64encode(zlib.compress(json.dumps(situation).encode())).decode().rstrip("=")
+    return "1" + base64.urlsafe_b64encode(zlib.compress(json.dumps(content).encode())).decode().rstrip("=")
 
 
 def unpacked(link):
@@ -24,7 +24,7 @@ def unpacked(link):
 
 
 class Links:
-    def link(self):
+    def address_bar(self):
         """The page's address, when it has what the page shows."""
         shown = self.find("#scenario").get_attribute("value")
         self.wait(lambda: "#1" in self.browser.current_url and unpacked(self.browser.current_url)["scenario"] == shown)
@@ -37,7 +37,7 @@ class Links:
     def test_another_browser_shows_the_same(self):
         self.open()
         self.change(self.apply, CHANGED)
-        link, bars = self.link(), self.bars()
+        link, bars = self.address_bar(), self.bars()
         self.assertLess(len(link.split("#")[1]), 300)
         with browsers.started("chromium") as other:  # Firefox' links, too
             self.browser, own = other, self.browser
@@ -53,7 +53,7 @@ class Links:
         self.open(packed({"scenario": json.dumps(CHANGED), "places": {"e1": {"x": 100, "y": 50}}, "mood": ["good"]}))
         self.assertEqual(self.scenario(), CHANGED)
         self.change(self.type, "[data-key='api e1']", "20", Keys.ENTER)
-        self.assertEqual(unpacked(self.link())["mood"], ["good"])
+        self.assertEqual(unpacked(self.address_bar())["mood"], ["good"])
 
     def test_a_link_that_was_cut_off_is_told(self):
         link = packed({"scenario": json.dumps(CHANGED)})

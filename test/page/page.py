@@ -26,15 +26,40 @@ class Page(unittest.TestCase):
         cls.hand = hands.hand(cls.browser, "mouse")
 
     def tearDown(self):
+        self.forget("")
         if browsers.NAME == "chromium":
             notes = self.browser.get_log("browser")
             self.assertEqual([note["message"] for note in notes if note["source"] != "network"], [])
 
-    def open(self, situation="view=messages"):
-        """Open the web app, by default in the cluster view. @param situation the part of its address after "#\""""
-        self.browser.get("about:blank")  # else the page that is open would only become another situation
-        self.browser.get(self.address + (f"#{situation}" if situation else ""))
+    def forget(self, kind):
+        """Remove what the web app has saved under names that begin like this."""
+        self.browser.execute_script("""
+            for (const key of location.protocol.match(/http|file/) ? Object.keys(localStorage) : [])
+              if (key.startsWith(`etcdlab ${arguments[0]}`)) localStorage.removeItem(key);""", kind)
+
+    def open(self, link="view=messages"):
+        """Visit the web app, by default in the cluster view, as a user who has saved no clusters."""
+        self.forget("work ")
+        self.visit(link)
+
+    def visit(self, link=""):
+        """@param link the part of its address after "#\""""
+        self.browser.get("about:blank")  # else the page that is open would only follow the link
+        self.browser.get(self.address + (f"#{link}" if link else ""))
         self.wait_until_simulated()
+
+    def reload(self):
+        self.browser.refresh()
+        self.wait_until_simulated()
+
+    def tab(self, view):
+        self.press(f"#tabs [data-key={view}]")
+        self.wait(lambda: self.state("route.view") == view)
+        self.wait_until_simulated()
+
+    def link(self):
+        """What Share copies, from "#" on."""
+        return self.browser.execute_async_script("etcdlab.session.link().then(arguments[0])").split("#")[1]
 
     def open_scenario(self, scenario):
         """As bookmarks of earlier versions do."""
@@ -84,9 +109,9 @@ class Page(unittest.TestCase):
 
     def change(self, action, *arguments):
         """Do something, and wait until the cluster after it has been simulated."""
-        before = self.state("situation.scenario")
+        before = self.state("work.scenario")
         action(*arguments)
-        self.wait(lambda: self.state("situation.scenario") != before or self.state("trouble"))
+        self.wait(lambda: self.state("work.scenario") != before or self.state("trouble"))
         self.wait_until_simulated()
         self.assertEqual(self.state("trouble"), "")
 

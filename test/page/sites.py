@@ -76,7 +76,7 @@ class SitesOnFile(OnFile, Sites):
                 "e3": r"leader is in witness. Write latency is 86\S* ms.* in dc2, it would be 44\S* ms"}
         self.assertRegex(self.text("#says"), says[summary["outcomes"]["elections"][-1]["leader"]])
         seen = self.text("#headline, #says, .cost")
-        self.open(self.browser.execute_async_script("etcdlab.session.link().then(arguments[0])").split("#")[1])
+        self.open(self.link())
         self.wait(lambda: self.text("#headline, #says, .cost") == seen)
         leader = re.search(r"leader is in (\w+)", self.text("#says"))[1]
         self.change(self.press, f".cut[data-key={leader}]")  # a new run, which the leader on screen begins
@@ -165,9 +165,10 @@ class SitesOnProgram(OnProgram, Sites):
         headline = "Place the members in us-east, us-west and europe."
         self.assertEqual(self.text("#headline"), headline)
         self.assertIn("Red Hat", self.text("#limit"))
-        self.change(self.press, "#to-write")
+        self.press("#to-write")
+        self.wait(self.bars)
         # 61.3 ms for a majority, after 0, 61.3 and 67.9 ms to us-east and back. An fsync and the CPUs add 2.4 ms.
         self.assertEqual(self.bars(), {"e1": "63.7 ms", "e2": "125 ms", "e3": "132 ms"})
         self.step_to("replicates the entry")
-        self.change(self.press, "#tabs [data-key=sites]")
+        self.tab("sites")
         self.assertEqual(self.text("#headline"), headline)

@@ -100,7 +100,7 @@ class TourOnFile(OnFile, Student):
         self.assertEqual((self.bars(), self.text("#clock")), (typed, "1.10 s"))
 
     def lab(self):
-        self.browser.execute_script("localStorage.clear()")  # it has the answers of the last way
+        self.forget("lab ")  # it has the answers of the last way
         self.press("#tabs [data-key=learn]")
         self.follow("[href='#lab=01-arithmetic']")
         answers = (ROOT / "test/system/lab-solutions/01-arithmetic/answers.json").read_text(encoding="utf-8")
@@ -114,7 +114,8 @@ class TourOnFile(OnFile, Student):
             self.assertAlmostEqual(cost - round_trips, 2.5, delta=0.5)
 
     def sites(self):
-        self.change(self.press, "#tabs [data-key=sites]")
+        self.tab("sites")
+        self.change(self.press, "#unplaced [data-key=regions]")
         self.assertEqual(self.text("#headline"), "Place the members in frankfurt, amsterdam and london.")
         self.assert_it_fits(*self.browser.execute_script("return [innerWidth, innerHeight]"))
         self.choose("london", "Make leader")

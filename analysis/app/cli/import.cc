@@ -2,6 +2,7 @@
 // etcdlab import: explains a real cluster's elections, and makes a scenario of it.
 #include "analysis/app/cli/commands.h"
 #include "analysis/app/cli/print-first.h"
+#include "analysis/input/node-names.h"
 #include "analysis/output/output-kinds.h"
 #include "analysis/output/text.h"
 #include "analysis/real/import/imported-cluster.h"
@@ -74,7 +75,7 @@ AskServer(const ImportOptions& options, real::EvidenceReader& reader)
                     instance,
                     TrimmedNumber(seconds, 0)));
         }
-        members.push_back({real::NodeName(instance.substr(0, instance.rfind(':'))),
+        members.push_back({NodeName(instance.substr(0, instance.rfind(':'))),
                            page,
                            page.Since(earlier->second),
                            seconds});
@@ -91,7 +92,7 @@ AskServer(const ImportOptions& options, real::EvidenceReader& reader)
         auto member = members.begin();
         for (const auto& [instance, page] : now)
         {
-            (member++)->name = real::NodeName(instance);
+            (member++)->name = NodeName(instance);
         }
     }
     for (auto& member : members)

@@ -86,7 +86,9 @@ BuiltPage(const Scenario& start, const StartSites& sites, const nlohmann::ordere
                          "; run scenarios/build-page.sh in etcdlab's source tree to build it");
     }
     static_cast<void>(ScenarioOf({{"scenario", ShortScenario(start)}})); // as the page will read it
-    return WithStart(ReadFile(path), StartElement(start, false, false, sites, task));
+    auto page = WithElement(ReadFile(path), StartElement(start, false, false, sites, task));
+    const bool mayGrade = task.is_null() || task.at("marked").get<bool>();
+    return mayGrade ? page : WithElement(page, LabsElement(nlohmann::ordered_json::object()));
 }
 
 PageAnswer

@@ -13,7 +13,8 @@ namespace etcdlab::app
 /// Whether there is that page.
 bool HasBuiltPage();
 
-/// That page, with another scenario to begin with.
+/// That page, with another scenario to begin with. If only the teacher may grade the task, the page
+/// contains no labs.
 /// @throws InputError if there is no such page, or if the scenario needs other files
 std::string BuiltPage(const Scenario& start,
                       const StartSites& sites = {},

@@ -13,7 +13,6 @@
 #include "analysis/report/metric-words.h"
 #include "analysis/report/run/installs.h"
 #include "analysis/report/run/latency-parts.h"
-#include "analysis/report/run/run-headline.h"
 #include "analysis/report/run/run-report.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/report/run/timeline-picture.h"
@@ -104,6 +103,31 @@ WarningsJson(const Summary& run)
     return warnings;
 }
 
+/// `Summary` of web/explore/compare/pair/answers.ts: the rows that `etcdlab run` prints.
+OrderedJson
+SummaryRowsJson(const report::ReportedRun& run)
+{
+    const auto document = report::RunDocument(run.summary, run.requests);
+    OrderedJson json = {{"sentence", document.headline.sentence},
+                        {"why", document.headline.why},
+                        {"rows", OrderedJson::array()}};
+    for (const auto& part : document.parts)
+    {
+        if (const auto* leaders = std::get_if<output::Table>(&part.content))
+        {
+            json["leaders"] = leaders->rows;
+        }
+        if (const auto* fields = std::get_if<output::Fields>(&part.content))
+        {
+            for (const auto& [label, text] : fields->lines)
+            {
+                json["rows"].push_back(OrderedJson::array({label, text}));
+            }
+        }
+    }
+    return json;
+}
+
 /// "A" or "B" if one is clearly better, and otherwise empty.
 std::string
 WinnerOf(study::Verdict::Kind kind)
@@ -180,16 +204,14 @@ SideAnswer(const nlohmann::json& question, PageWatch& watch)
     const auto run = SimulatedSide(question, watch);
     const auto& summary = run.summary;
     const auto subject = study::MainSubject({summary});
-    OrderedJson side = {
-        {"summary", EncodeJson(SummaryJson(summary))},
-        {"leader", summary.facts.firstLeader.value_or(summary.facts.leader)},
-        {"outcome",
-         HadFaults(summary.facts) ? report::RunHeadline(summary, run.requests).sentence : ""},
-        {"noun", subject.Noun()},
-        {"has_timeouts", subject.WholeMean(summary) > subject.Mean(summary)},
-        {"timeline", report::TimelineJson(summary)},
-        {"paths", PathsJson(run, subject)},
-        {"warnings", WarningsJson(summary)}};
+    OrderedJson side = {{"summary", EncodeJson(SummaryJson(summary))},
+                        {"leader", summary.facts.firstLeader.value_or(summary.facts.leader)},
+                        {"results", SummaryRowsJson(run)},
+                        {"noun", subject.Noun()},
+                        {"has_timeouts", subject.WholeMean(summary) > subject.Mean(summary)},
+                        {"timeline", report::TimelineJson(summary)},
+                        {"paths", PathsJson(run, subject)},
+                        {"warnings", WarningsJson(summary)}};
     if (const auto mean = subject.WholeMean(study::AveragedOverLeaders(summary));
         mean && summary.ok > 0)
     {

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/app/server/explorer.h"
 
+#include "analysis/app/server/advice-answer.h"
 #include "analysis/app/server/cluster-answers.h"
 #include "analysis/app/server/compare-answers.h"
 #include "analysis/app/server/curves-answer.h"
 #include "analysis/app/server/import-answer.h"
 #include "analysis/app/server/json-writer.h"
 #include "analysis/app/server/page-scenario.h"
+#include "analysis/app/server/placement-answer.h"
 #include "analysis/app/server/request.h"
 #include "analysis/app/server/review-answers.h"
 #include "analysis/app/server/simulated-answers.h"
@@ -23,6 +25,7 @@
 #include "helper/scenario/shipped.h"
 #include "model/base/file.h"
 #include "model/base/json-text.h"
+#include "model/base/option-hint.h"
 
 #include <map>
 #include <new>
@@ -55,13 +58,14 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
 {
     using Answerer = OrderedJson (*)(const nlohmann::json&, PageWatch&);
     static const std::map<std::string, Answerer> answerers = {
-        {"explain", ExplainAnswer},   {"cluster", ClusterAnswer}, {"change", ChangeAnswer},
-        {"simulate", SimulateAnswer}, {"history", HistoryAnswer}, {"results", ResultsAnswer},
-        {"film", FilmAnswer},         {"advise", AdviseAnswer},   {"setup", SetupAnswer},
-        {"side", SideAnswer},         {"verdict", VerdictAnswer}, {"curves", CurvesAnswer},
-        {"point", PointAnswer},       {"report", ReportAnswer},   {"review", ReviewAnswer},
-        {"trials", TrialsAnswer},     {"import", ImportAnswer},   {"lab", LabAnswer},
-        {"student", StudentAnswer},   {"rules", RulesAnswer},     {"check", CheckAnswer}};
+        {"explain", ExplainAnswer},     {"cluster", ClusterAnswer},    {"change", ChangeAnswer},
+        {"simulate", SimulateAnswer},   {"history", HistoryAnswer},    {"results", ResultsAnswer},
+        {"film", FilmAnswer},           {"advise", AdviseAnswer},      {"setup", SetupAnswer},
+        {"side", SideAnswer},           {"verdict", VerdictAnswer},    {"curves", CurvesAnswer},
+        {"point", PointAnswer},         {"report", ReportAnswer},      {"review", ReviewAnswer},
+        {"trials", TrialsAnswer},       {"import", ImportAnswer},      {"lab", LabAnswer},
+        {"student", StudentAnswer},     {"rules", RulesAnswer},        {"check", CheckAnswer},
+        {"placement", PlacementAnswer}, {"recognize", RecognizeAnswer}};
     const auto answerer = answerers.find(path);
     if (answerer == answerers.end())
     {
@@ -69,6 +73,7 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
     }
     try
     {
+        const WithoutCommandLine inBrowser;
         PageWatch watch(std::move(tell));
         return {200, answerer->second(question, watch)};
     }
@@ -109,9 +114,11 @@ std::string
 Explorer::Page() const
 {
     auto labs = OrderedJson::array();
+    auto labFiles = OrderedJson::object();
     for (const auto& lab : study::ReadLabs({}))
     {
         labs.push_back({{"name", lab.name}, {"title", lab.title}, {"minutes", lab.minutes}});
+        labFiles[lab.name] = ReadFile(lab.file);
     }
     OrderedJson given = {{"first", ShortScenario(FirstScenario({}))},
                          {"labs", labs},
@@ -123,10 +130,11 @@ Explorer::Page() const
     return output::PageFrame(
         "etcdlab: etcd cluster simulator",
         output::ExploreStyle(),
-        fmt::format("{}{}<script type=\"application/json\" id=\"given\">{}</script>\n",
+        fmt::format("{}{}<script type=\"application/json\" id=\"given\">{}</script>\n{}",
                     output::ExploreMarkup(),
                     m_start,
-                    output::JsonInPage(given)),
+                    output::JsonInPage(given),
+                    LabsElement(labFiles)),
         {output::ExploreScript()});
 }
 

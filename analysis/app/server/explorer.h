@@ -24,7 +24,8 @@ namespace etcdlab::app
  * | history | `from`: ms, 0 if left out | `Told` (web/shared/run/history.ts): `history`, and as "simulate" or `trouble` |
  * | results | | `files`: those that `etcdlab run` writes, by name |
  * | film | `of`: "slowest", "first" or "leader-loss" | a film (film.h) |
- * | advise | no `scenario`, but `AdviceQuestion`, `simulate`, and `also`: choices' names | `Advice` (web/shared/run/advice.ts), also as each partial answer; with `report`, `html` |
+ * | advise | no `scenario`, but `AdviceQuestion`, `simulate`, `also`: choices' names, and `placed`: the members' sites of one more choice | `Advice` (web/shared/run/advice.ts), also as each partial answer; with `report`, `html` |
+ * | placement | `sites`: an `AdviceQuestion`, if there is one | `Placement` (web/shared/run/advice.ts) |
  * | setup | `settings`, as for `--set` | `Setup` (web/explore/compare/pair/answers.ts) |
  * | side | `settings` | `Result` (likewise) |
  * | point | `settings` | `Point` (likewise) |
@@ -34,6 +35,7 @@ namespace etcdlab::app
  * | review | `sides` likewise; `objectives`, `failure_rates`, `pairs`, `results` by key, `html` | `pending` trials; if there is none, `review` (review-json.h) and `html` |
  * | trials | `trials` | their `results` |
  * | import | no `scenario`, but `inputs`, each with `name` and `text`, and `seconds` | `Imported` (web/explore/navigation/evidence.ts) |
+ * | recognize | no `scenario`, but a `text` | its `kind`: "scenario", "table" or "evidence" |
  * | lab | `lab`: its name | `Task` (web/explore/lessons/lab.ts), and `scenario` |
  * | student | `student`: a name or an ID | `keys`: see StudentKeys |
  * | rules | `given`: a scenario, `may_change` | `forbidden`: see study::ForbiddenChanges |

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/app/server/named-settings.h"
 
+#include "analysis/input/setting-step.h"
 #include "analysis/output/text.h"
 #include "analysis/study/sweep/plan-value.h"
 #include "helper/scenario/document.h"
@@ -208,10 +209,11 @@ class SettingList
             path != "seed" && !path.ends_with("version") && !path.ends_with("port"))
         {
             using Kind = study::PlanValue::Kind;
-            const auto read = study::ValueOfText(ValueText(value));
+            const auto read = value.is_number() ? study::ValueOfSetting(ValueText(value))
+                                                : study::ValueOfText(ValueText(value));
             if (read.IsQuantity())
             {
-                const bool counts = (value.is_number_integer() && !path.ends_with("factor")) ||
+                const bool counts = (read.kind == Kind::NUMBER && SettingStep(path) > 0) ||
                                     read.kind == Kind::BYTE_SIZE || read.kind == Kind::PACKETS;
                 setting["quantity"] = counts ? "whole" : "real";
             }

@@ -23,8 +23,19 @@ namespace
 
 using OrderedJson = nlohmann::ordered_json;
 
-constexpr std::string_view START_OPENS = "<script type=\"application/json\" id=\"start\">";
-constexpr std::string_view START_CLOSES = "</script>";
+constexpr std::string_view ELEMENT_CLOSES = "</script>\n";
+
+std::string
+ElementOpens(std::string_view id)
+{
+    return fmt::format(R"(<script type="application/json" id="{}">)", id);
+}
+
+std::string
+JsonElement(std::string_view id, const OrderedJson& json)
+{
+    return ElementOpens(id) + output::JsonInPage(json) + std::string(ELEMENT_CLOSES);
+}
 
 void
 RefuseNetworkFiles(const Document& document)
@@ -165,20 +176,26 @@ StartElement(const Scenario& start,
     {
         json["engine"] = true;
     }
-    return std::string(START_OPENS) + output::JsonInPage(json) + std::string(START_CLOSES) + "\n";
+    return JsonElement("start", json);
 }
 
 std::string
-WithStart(std::string page, const std::string& element)
+LabsElement(const OrderedJson& files)
 {
-    const auto begin = page.find(START_OPENS);
-    const auto end = page.find(START_CLOSES, begin);
+    return JsonElement("labs", files);
+}
+
+std::string
+WithElement(std::string page, const std::string& element)
+{
+    const auto opens = element.substr(0, element.find('>') + 1);
+    const auto begin = page.find(opens);
+    const auto end = page.find(ELEMENT_CLOSES, begin);
     if (begin == std::string::npos || end == std::string::npos)
     {
-        throw std::invalid_argument("the page has no start");
+        throw std::invalid_argument("the web app has no " + opens);
     }
-    const auto length = end + START_CLOSES.size() + 1 - begin; // with its "\n"
-    return page.replace(begin, length, element);
+    return page.replace(begin, end + ELEMENT_CLOSES.size() - begin, element);
 }
 
 } // namespace etcdlab::app

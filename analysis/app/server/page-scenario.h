@@ -48,7 +48,11 @@ std::string StartElement(const Scenario& start,
                          const StartSites& sites = {},
                          const nlohmann::ordered_json& task = {});
 
-/// The same page with another such element. @throws std::invalid_argument if it has none
-std::string WithStart(std::string page, const std::string& element);
+/// The element with each built-in lab's lab.json, by the lab's name. The page's own engine gets the
+/// labs from there, so that an exam's page can do without their hints and solutions.
+std::string LabsElement(const nlohmann::ordered_json& files);
+
+/// Replace one of these elements. @throws std::invalid_argument if the page has none of its kind
+std::string WithElement(std::string page, const std::string& element);
 
 } // namespace etcdlab::app

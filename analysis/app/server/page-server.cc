@@ -268,7 +268,7 @@ Answer(tcp::socket& socket,
     boost::beast::flat_buffer buffer;
     constexpr std::uint64_t MOST_BYTES = 1 << 20;
     http::request_parser<http::string_body> parser;
-    parser.body_limit(10 * MOST_BYTES); // Only logs may be that long.
+    parser.body_limit(24 * MOST_BYTES); // For 10 MB of logs, whose quotes JSON escapes.
     boost::system::error_code error;
     http::read(socket, buffer, parser, error);
     if (!error && parser.get().body().size() > MOST_BYTES &&

@@ -8,8 +8,6 @@
 #include "analysis/output/ladder/film.h"
 #include "analysis/output/renderers.h"
 #include "analysis/output/text.h"
-#include "analysis/report/advice/advice-json.h"
-#include "analysis/report/advice/advice-report.h"
 #include "analysis/report/run/load-begin.h"
 #include "analysis/report/run/run-text.h"
 #include "analysis/report/run/timeline-picture.h"
@@ -17,8 +15,6 @@
 #include "analysis/results/summary.h"
 #include "analysis/results/warnings/warnings.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/study/advise/alternatives.h"
-#include "analysis/study/advise/choice-trials.h"
 #include "analysis/study/lab/labs.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "analysis/yaml/short-scenario.h"
@@ -110,73 +106,6 @@ RunsFor(PageWatch& watch)
     return {.run = [&watch](const Scenario& scenario) {
         return RunScenario(scenario, {.look = watch.Look()});
     }};
-}
-
-study::AdviceInput
-AskedAdvice(const nlohmann::json& question)
-{
-    study::AdviceInput input{.label = "table",
-                             .content = FieldOf(question, "table", ""),
-                             .apiServers =
-                                 FieldOf(question, "api_servers", std::vector<std::string>{}),
-                             .settings = FieldOf(question, "settings", std::vector<std::string>{})};
-    if (!IsRttTable(input.content))
-    {
-        throw InputError("table: expected RTTs between sites, found JSON");
-    }
-    RefuseFilesIn(input.settings);
-    const auto members = FieldOf(question, "members", nlohmann::json(input.placement.members));
-    if (!members.is_number_integer() || members.get<double>() < 1 ||
-        members.get<double>() > study::MOST_MEMBERS)
-    {
-        throw InputError(fmt::format(
-            "members: expected 1 to {}, found {}", study::MOST_MEMBERS, Found(members)));
-    }
-    const auto price = FieldOf(question, "price_per_gb", nlohmann::json(0));
-    if (!price.is_number() || price.get<double>() < 0)
-    {
-        throw InputError("price_per_gb: expected a price in US dollars of at least 0, found " +
-                         Found(price));
-    }
-    input.placement.members = members.get<std::size_t>();
-    input.placement.pricePerGb = price.get<double>();
-    input.question.with = FieldOf(question, "with", "");
-    input.question.also = FieldOf(question, "also", std::vector<std::string>{});
-    return input;
-}
-
-/// The trials of a part of a choice, in this process. @throws what `watch.look` throws
-study::Choice
-SimulatedChoice(study::Choice choice,
-                study::AdviceStep::Part part,
-                const study::Alternative& cluster,
-                const study::AdviceQuestion& question,
-                const RunWatch& watch)
-{
-    std::exception_ptr stopped; // by the watch: that is no failure of the choice
-    const auto look = [&](const RunSoFar& run) {
-        try
-        {
-            watch.look(run);
-        }
-        catch (...)
-        {
-            stopped = std::current_exception();
-            throw;
-        }
-    };
-    const study::Simulator simulator{
-        .run = [&](const Scenario& each) { return RunScenario(each, {.look = look}); }};
-    for (const auto& trial : study::BeginTrials(choice, part, cluster, question))
-    {
-        const auto run = study::RunInline([&] { return study::SimulateTrial(trial, simulator); });
-        if (stopped)
-        {
-            std::rethrow_exception(stopped);
-        }
-        study::TakeTrial(choice, trial, run);
-    }
-    return choice;
 }
 
 } // namespace
@@ -319,43 +248,6 @@ CheckAnswer(const nlohmann::json& question, PageWatch& watch)
         lines.push_back(study::PageGrade(lab.marks.at(i), graded[i].verdict));
     }
     return {{"lines", lines}};
-}
-
-nlohmann::ordered_json
-AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
-{
-    auto input = AskedAdvice(question);
-    const auto matrix = ReadRttMatrix(input.content, input.label);
-    const auto clusters =
-        study::FinalistsOf(study::AlternativesOfTable(matrix, input), input).clusters;
-    auto choices = study::ChoicesByFormula(clusters, input.question);
-    const auto advice = [&] { return report::WholeAdviceJson(choices, clusters, input, matrix); };
-    if (!FieldOf(question, "simulate", false))
-    {
-        return advice();
-    }
-    const RunWatch runs{.look = watch.Look([&](const RunSoFar&) { return advice(); })};
-    try
-    {
-        const auto next = [&] { return study::NextSteps(choices, input.question); };
-        for (auto steps = next(); !steps.empty(); steps = next())
-        {
-            for (const auto& [i, part] : steps)
-            {
-                choices[i] = SimulatedChoice(choices[i], part, clusters[i], input.question, runs);
-            }
-        }
-    }
-    catch (const LimitExceeded&)
-    {
-        // Each choice says whether it was simulated.
-    }
-    if (!FieldOf(question, "report", false))
-    {
-        return advice();
-    }
-    study::Rank(choices);
-    return {{"html", output::HtmlPage(report::PlacementsReport(choices, input.question, matrix))}};
 }
 
 } // namespace etcdlab::app

@@ -3,7 +3,6 @@
 #pragma once
 
 #include "analysis/app/server/page-watch.h"
-#include "analysis/study/advise/alternatives.h"
 
 #include <nlohmann/json.hpp>
 
@@ -22,9 +21,5 @@ nlohmann::ordered_json CheckAnswer(const nlohmann::json& question, PageWatch& wa
 /// A run that fails or takes too much is answered, too, with `trouble`. Write the answer with
 /// AnswerText (json-writer.h). @throws InputError
 nlohmann::ordered_json HistoryAnswer(const nlohmann::json& question, PageWatch& watch);
-
-/// When the watch ends the simulations, the other choices keep the figures of the formula.
-/// @throws InputError
-nlohmann::ordered_json AdviseAnswer(const nlohmann::json& question, PageWatch& watch);
 
 } // namespace etcdlab::app

@@ -6,10 +6,20 @@
 
 #include <emscripten.h>
 #include <filesystem>
+#include <fstream>
 
 // clang-format off
 EM_JS(void, Tell, (const char* line), { Module["tell"](UTF8ToString(line)); });
 // clang-format on
+
+/// Gives the engine a built-in lab. See LabsElement.
+extern "C" void
+InstallLab(const char* name, const char* text)
+{
+    const auto directory = std::filesystem::path("/share/etcdlab/labs") / name;
+    std::filesystem::create_directories(directory);
+    std::ofstream(directory / "lab.json") << text;
+}
 
 /// Answers as Explorer::Answer does. Each line goes to the function `tell` that the engine was made
 /// with, the last one, too. Without path and question the answer is the page.

@@ -101,11 +101,13 @@ file(GLOB_RECURSE shipped CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}/scena
 list(FILTER shipped EXCLUDE REGEX "schema|grafana/")
 # Only lab-directories reads the editions of older releases. Labs may extend the scenarios beside them.
 list(FILTER shipped EXCLUDE REGEX "^labs/[0-9.]+/[^/]+/")
+# The page brings the labs themselves (LabsElement in page-scenario.h).
+list(FILTER shipped EXCLUDE REGEX "/lab\\.json$")
 foreach(file ${shipped})
     target_link_options(engine PRIVATE "--embed-file=${PROJECT_SOURCE_DIR}/scenarios/${file}@/share/etcdlab/${file}")
     set_property(TARGET engine APPEND PROPERTY LINK_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/${file})
 endforeach()
-target_link_options(engine PRIVATE -fwasm-exceptions --no-entry -sMODULARIZE -sEXPORT_NAME=Engine -sEXPORTED_FUNCTIONS=_Answer
-                    -sEXPORTED_RUNTIME_METHODS=ccall -sENVIRONMENT=web,worker,node -sFORCE_FILESYSTEM
-                    -sALLOW_MEMORY_GROWTH -sINITIAL_MEMORY=42MB -sMAXIMUM_MEMORY=2GB
-                    -sSTACK_SIZE=14MB) # ccall puts a request of up to 10 MB on the stack
+target_link_options(engine PRIVATE -fwasm-exceptions --no-entry -sMODULARIZE -sEXPORT_NAME=Engine
+                    -sEXPORTED_FUNCTIONS=_Answer,_InstallLab -sEXPORTED_RUNTIME_METHODS=ccall -sENVIRONMENT=web,worker,node -sFORCE_FILESYSTEM
+                    -sALLOW_MEMORY_GROWTH -sINITIAL_MEMORY=56MB -sMAXIMUM_MEMORY=2GB
+                    -sSTACK_SIZE=28MB) # ccall puts a request of up to 24 MB on the stack

@@ -6,6 +6,7 @@
 #include "analysis/input/rtt/rtt-samples.h"
 #include "analysis/input/rtt/rtt-shapes.h"
 #include "analysis/output/text.h"
+#include "analysis/results/numbers/text.h"
 #include "helper/scenario/composed-names.h"
 #include "helper/scenario/document-format.h"
 #include "model/base/errors.h"
@@ -227,6 +228,18 @@ LeaveOutUnknown(RttMatrix& matrix, const std::string& label)
     }
 }
 
+/// RFC 4180, for any separator that a table may have.
+std::string
+SiteAsCell(const std::string& name)
+{
+    std::string cell;
+    for (const char c : name)
+    {
+        cell.append(c == '"' ? 2 : 1, c);
+    }
+    return name.find_first_of("\",;|#") == std::string::npos ? name : '"' + cell + '"';
+}
+
 } // namespace
 
 std::size_t
@@ -290,6 +303,27 @@ ReadRttMatrix(std::string_view text, const std::string& label, bool usesPings)
         matrix.doubts.push_back(unknown);
     }
     return matrix;
+}
+
+std::string
+RttTableText(const RttMatrix& matrix)
+{
+    constexpr int DECIMALS = 6; // Of milliseconds, so down to nanoseconds.
+    std::string header;
+    std::string rows;
+    for (std::size_t from = 0; from < matrix.sites.size(); ++from)
+    {
+        header += "," + SiteAsCell(matrix.sites[from]);
+        rows += SiteAsCell(matrix.sites[from]);
+        for (std::size_t to = 0; to < matrix.sites.size(); ++to)
+        {
+            const auto rtt = matrix.rtt[from][to];
+            const bool isImplied = rtt == UNKNOWN_RTT || (from == to && rtt == SAME_SITE_RTT);
+            rows += "," + (isImplied ? "" : TrimmedNumber(Milliseconds(rtt), DECIMALS));
+        }
+        rows += "\n";
+    }
+    return header + "\n" + rows;
 }
 
 } // namespace etcdlab

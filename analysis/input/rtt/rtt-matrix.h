@@ -59,4 +59,7 @@ bool IsRttTable(std::string_view text, const std::string& label = "");
  */
 RttMatrix ReadRttMatrix(std::string_view text, const std::string& label, bool usesPings = false);
 
+/// The table as CSV, which ReadRttMatrix reads.
+std::string RttTableText(const RttMatrix& matrix);
+
 } // namespace etcdlab

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/real/import/identify-members.h"
 
+#include "analysis/input/node-names.h"
 #include "analysis/output/text.h"
 #include "analysis/real/import/member-pages.h"
 #include "analysis/real/import/peer-links.h"
@@ -29,6 +30,57 @@ std::vector<std::string>
 PeersIn(const ScrapedPage& page)
 {
     return page.Labelled("etcd_network_peer_round_trip_time_seconds_bucket", "To");
+}
+
+/// The IDs of members that are known to be in one cluster.
+using MemberGroup = std::set<std::string>;
+
+/// Logs whose members overlap are of one cluster. Excerpts can each show two members of the same
+/// cluster, so only groups with a whole cluster's worth of members count as different.
+void
+CheckOneCluster(const ClusterEvidence& evidence)
+{
+    std::vector<MemberGroup> groups;
+    const auto add = [&groups](MemberGroup added) {
+        added.erase(HexId(0));
+        const auto isApart = [&added](const MemberGroup& group) {
+            return std::ranges::none_of(group,
+                                        [&added](const auto& id) { return added.contains(id); });
+        };
+        const auto joined = std::ranges::stable_partition(groups, isApart);
+        for (const auto& group : joined)
+        {
+            added.insert(group.begin(), group.end());
+        }
+        groups.erase(joined.begin(), joined.end());
+        groups.push_back(std::move(added));
+    };
+    for (const auto& log : evidence.logs)
+    {
+        MemberGroup group = {HexId(log.id)};
+        for (const auto& event : log.events)
+        {
+            group.insert({HexId(event.other), HexId(event.former)});
+        }
+        add(std::move(group));
+    }
+    MemberGroup listed;
+    for (const auto& member : evidence.listed)
+    {
+        listed.insert(member.id);
+    }
+    add(std::move(listed));
+    std::erase_if(groups, [](const auto& group) { return group.size() < USUAL_MEMBERS; });
+    if (groups.size() > 1)
+    {
+        throw SeveralClusters(
+            "import",
+            Mismatch("the evidence of one cluster",
+                     fmt::format("{} clusters: one has the members {}, and another {}",
+                                 groups.size(),
+                                 output::Join(groups[0], ", "),
+                                 output::Join(groups[1], ", "))));
+    }
 }
 
 class MemberIdentifier
@@ -314,6 +366,7 @@ IdentifyMembers(ClusterEvidence& evidence)
                      fmt::format("{} scrapes that may all be of different ones",
                                  evidence.members.size())));
     }
+    CheckOneCluster(evidence);
     MemberIdentifier(evidence).Identify();
     for (auto& log : evidence.logs)
     {

@@ -11,6 +11,7 @@
 #include "helper/scenario/modelled-versions.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
+#include "model/base/option-hint.h"
 #include "model/etcd/versions.h"
 #include "model/fault/fault-type.h"
 #include "model/storage/sync-times.h"
@@ -574,9 +575,10 @@ class Importer
             {
                 m_result.assumed.push_back(fmt::format(
                     "an uptime of {1} for {0}, up to its last garbage collection; it can be up to "
-                    "two minutes longer, which would lower the rate, so use --seconds",
+                    "two minutes longer, which would lower the rate, so {2}",
                     member.name,
-                    Span(member.seconds)));
+                    Span(member.seconds),
+                    OptionHint("use --seconds", "enter the time that the metrics cover")));
             }
         }
         m_result.assumed.push_back(

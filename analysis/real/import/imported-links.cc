@@ -5,6 +5,7 @@
 #include "analysis/real/import/imported-kubernetes.h"
 #include "analysis/real/import/tool-output.h"
 #include "helper/scenario/document.h"
+#include "model/base/option-hint.h"
 
 #include <algorithm>
 
@@ -98,11 +99,11 @@ class LinkImporter
                 m_longest = std::max(m_longest, ping.rtt);
                 if (source.empty() || target.empty())
                 {
-                    Assume(
-                        fmt::format("{} is of the link {}-{} (name its link with --ping LINK=FILE)",
-                                    what,
-                                    a,
-                                    b));
+                    Assume(fmt::format("{} is of the link {}-{}{}",
+                                       what,
+                                       a,
+                                       b,
+                                       OptionHint(" (name its link with --ping LINK=FILE)")));
                 }
                 return;
             }

@@ -2,14 +2,13 @@
 #include "analysis/real/import/member-pages.h"
 
 #include "analysis/input/line-scan.h"
-#include "helper/scenario/composed-names.h"
+#include "analysis/input/node-names.h"
 #include "helper/scenario/document.h"
-#include "model/base/utf8.h"
+#include "model/base/option-hint.h"
 #include "model/etcd/versions.h"
 #include "model/etcd/wire/wire-size.h"
 
 #include <algorithm>
-#include <cctype>
 #include <chrono>
 #include <cmath>
 #include <set>
@@ -158,13 +157,16 @@ MemberOf(const MemberScrapes& scrapes, double seconds)
     if (member.seconds == 0 && now.Has("etcd_server_has_leader") &&
         now.Has("grpc_server_handled_total"))
     {
+        const auto where = OptionHint("with --seconds", "in the field for the time");
         throw InputError(origin,
-                         (earlier != nullptr
-                              ? "the metrics dumps do not show how much time passed between "
-                                "them: specify it with --seconds"
-                              : "the metrics dump does not show the member's uptime: specify "
-                                "it with --seconds, or add a second dump of each member and "
-                                "specify the time between them with --seconds"));
+                         earlier != nullptr
+                             ? "the metrics dumps do not show how much time passed between them: "
+                               "specify it " +
+                                   where
+                             : fmt::format("the metrics dump does not show the member's uptime: "
+                                           "specify it {0}, or add a second dump of each member "
+                                           "and specify the time between them {0}",
+                                           where));
     }
     return member;
 }
@@ -206,24 +208,6 @@ SecondsUntilSaved(const ScrapedPage& page, const std::filesystem::path& file)
     const bool isCopy = collected > 0 && (saved > collected + UNSURE || saved < collected - 1);
     return started > 0 && saved > started && !isCopy ? std::optional(saved - started)
                                                      : std::nullopt;
-}
-
-std::string
-NodeName(std::string text)
-{
-    const bool isText = !FirstNotUtf8(text);
-    text = Composed(text);
-    for (auto& c : text)
-    {
-        const auto byte = static_cast<unsigned char>(c);
-        c = std::isalnum(byte) != 0 || c == '.' || (byte >= 0x80 && isText) ? c : '-';
-    }
-    const auto isEnd = [](char c) { return c != '-' && c != '.'; };
-    text.erase(text.begin(), std::find_if(text.begin(), text.end(), isEnd));
-    text.erase(std::find_if(text.rbegin(), text.rend(), isEnd).base(), text.end());
-    // "api" is the scenario's API server, the others mean something in faults.
-    const std::set<std::string> taken = {"", "api", "all", "leader", "localhost", "proxy"};
-    return taken.contains(text) ? "member" + (text.empty() ? "" : "-" + text) : text;
 }
 
 std::vector<ClusterEvidence::Member>

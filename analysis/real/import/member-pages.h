@@ -32,9 +32,6 @@ std::optional<double> CoveredSeconds(const ScrapedPage& now,
 /// so this is a guess. @return nothing if the page contradicts that date
 std::optional<double> SecondsUntilSaved(const ScrapedPage& page, const std::filesystem::path& file);
 
-/// A name that scenarios take, out of any text.
-std::string NodeName(std::string text);
-
 /**
  * Group scrapes by member. Of several, the difference between the first and the last counts.
  *

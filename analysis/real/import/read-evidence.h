@@ -29,6 +29,12 @@ class EvidenceReader
     /// A member whose metrics come from a Prometheus server.
     void Add(ClusterEvidence::Member member);
 
+    /// What has been read, before the inputs are put together.
+    const ClusterEvidence& SoFar() const
+    {
+        return m_evidence;
+    }
+
     /// @param seconds as for MembersOfScrapes
     /// @throws InputError if nothing was recognized, or if no such cluster can exist
     ClusterEvidence Finish(double seconds);

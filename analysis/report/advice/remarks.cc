@@ -48,18 +48,6 @@ LatencyWhileLeading(const std::vector<study::LeaderFigures>& leaders, double ele
 /// An example, as in test/system/program-advise-test.cc: a region on the same continent.
 constexpr Duration WITNESS_AWAY = std::chrono::milliseconds(40);
 
-/// RFC 4180, for any separator that a table may have.
-std::string
-SiteAsCell(const std::string& name)
-{
-    std::string cell;
-    for (const char c : name)
-    {
-        cell.append(c == '"' ? 2 : 1, c);
-    }
-    return name.find_first_of("\",;|#") == std::string::npos ? name : '"' + cell + '"';
-}
-
 std::string
 TableWithWitness(const RttMatrix& matrix, Duration away)
 {
@@ -68,20 +56,14 @@ TableWithWitness(const RttMatrix& matrix, Duration away)
     {
         witness += "-2";
     }
-    const auto cell = [](Duration rtt) { return "," + TrimmedNumber(Milliseconds(rtt), 6); };
-    std::string header;
-    std::string lines;
-    for (std::size_t i = 0; i < 2; ++i)
+    auto table = matrix;
+    table.sites.push_back(witness);
+    for (auto& row : table.rtt)
     {
-        header += "," + SiteAsCell(matrix.sites[i]);
-        lines += SiteAsCell(matrix.sites[i]);
-        for (std::size_t j = 0; j < 2; ++j)
-        {
-            lines += i == j && matrix.rtt[i][j] == SAME_SITE_RTT ? "," : cell(matrix.rtt[i][j]);
-        }
-        lines += cell(away) + "\n";
+        row.push_back(away);
     }
-    return header + "," + witness + "\n" + lines + witness + cell(away) + cell(away) + ",\n";
+    table.rtt.push_back({away, away, SAME_SITE_RTT});
+    return RttTableText(table);
 }
 
 /// Which members API servers are taken to use, and how to say the other. Nothing for a plan, whose

@@ -207,6 +207,13 @@ class ReviewWriter
                  {"more_is_better", metric.moreIsBetter},
                  {"objective", objective ? ObjectiveText(*objective) : ""},
                  {"values", OfEachLayout([&](auto i) { return Value(i, row); })}});
+            const bool isInSeconds =
+                metric.unit == "ms" && (metric.group & metric_group::LATENCY) == 0;
+            json["scores"].back()["bound_unit"] = isInSeconds ? "s" : metric.unit;
+            if (objective)
+            {
+                json["scores"].back()["bound"] = objective->bound / (isInSeconds ? 1000 : 1);
+            }
         }
         for (std::size_t row = 0; row < study::FailureKinds().size(); ++row)
         {

@@ -313,6 +313,7 @@ TimelineJson(const Summary& run, const std::string& name)
             }
         }
         json["rows"].push_back({{"kind", KINDS.at(row.kind)},
+                                {"label", row.label},
                                 {"title", row.title},
                                 {"until", ChartMs(std::min(row.end, end) - zero)},
                                 {"totals", row.totals.empty() ? "always" : row.totals},

@@ -9,6 +9,7 @@
 #include "analysis/results/numbers/statistics.h"
 #include "analysis/results/numbers/text.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/option-hint.h"
 #include "model/storage/sync-times.h"
 #include "model/transport/tcp-config.h"
 
@@ -219,7 +220,8 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
         warnings.push_back({"needs-packets",
                             what +
                                 ", so the result depends on how TCP connections compete, which the "
-                                "transport message only approximates; use --set transport=auto"});
+                                "transport message only approximates; use " +
+                                OptionHint("--set transport=auto", "the transport auto")});
     }
     // Equipment usually buffers less than this (RFC 3439 recommends 250 ms).
     constexpr Duration DEEP_BUFFER = std::chrono::milliseconds(250);

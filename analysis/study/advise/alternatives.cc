@@ -11,6 +11,7 @@
 #include "helper/scenario/scenario.h"
 #include "model/base/contains.h"
 #include "model/base/nearest.h"
+#include "model/base/option-hint.h"
 
 #include <cmath>
 #include <optional>
@@ -49,7 +50,7 @@ ReadPlacement(const std::string& text, const std::vector<std::string>& settings)
         throw places
             ? InputError(
                   error.what() +
-                  std::string("; with a table of RTTs, use --members and --api-server instead"))
+                  OptionHint("; with a table of RTTs, use --members and --api-server instead"))
             : error;
     }
 }
@@ -92,11 +93,12 @@ CompleteByTable(AdviceInput& input, const RttMatrix& matrix)
     const bool everywhere = input.apiServers == std::vector<std::string>{"all"};
     for (const auto& name : everywhere ? matrix.sites : input.apiServers)
     {
-        placement.apiServers.push_back(SiteOfOption(matrix, "--api-server", name));
+        placement.apiServers.push_back(
+            SiteOfOption(matrix, OptionHint("--api-server", "API server"), name));
     }
     if (!question.with.empty())
     {
-        placement.with = SiteOfOption(matrix, "--with", question.with);
+        placement.with = SiteOfOption(matrix, OptionHint("--with", "member"), question.with);
         question.with = matrix.sites[*placement.with];
     }
     placement.quorum = QuorumOf(input);
@@ -334,6 +336,21 @@ AlternativesOfTable(const RttMatrix& matrix, AdviceInput& input)
     {
         throw InputError(input.label, error.what());
     }
+}
+
+Alternative
+AlternativeAtSites(const RttMatrix& matrix,
+                   AdviceInput input,
+                   const std::vector<std::string>& sites)
+{
+    auto& only = input.placement.only;
+    for (const auto& site : sites)
+    {
+        only.push_back(SiteOfOption(matrix, "member", site));
+    }
+    std::ranges::sort(only);
+    input.placement.members = only.size();
+    return AlternativesOfTable(matrix, input).read(0);
 }
 
 Finalists

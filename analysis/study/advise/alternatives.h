@@ -32,6 +32,11 @@ struct Alternatives
 /// @throws InputError
 Alternatives AlternativesOfTable(const RttMatrix& matrix, AdviceInput& input);
 
+/// The placement with a member at each of these sites, however it ranks. @throws InputError
+Alternative AlternativeAtSites(const RttMatrix& matrix,
+                               AdviceInput input,
+                               const std::vector<std::string>& sites);
+
 /// The clusters of the Shortlist.
 struct Finalists
 {

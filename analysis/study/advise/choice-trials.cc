@@ -6,6 +6,7 @@
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
+#include "model/base/option-hint.h"
 
 #include <algorithm>
 #include <fmt/core.h>
@@ -114,8 +115,9 @@ TakeRepetition(Choice& choice, const Summary& summary)
     if (!MeanIn(choice.runs, choice.metric))
     {
         choice.failure =
-            fmt::format("no {0} succeeded; if the workload has none, add --set workload.{0}=1",
-                        choice.metric.name);
+            fmt::format("no {0} succeeded; if the workload has none, {1} workload.{0}=1",
+                        choice.metric.name,
+                        OptionHint("add --set", "set"));
         return;
     }
     const auto byLeader = RunsByLeader(choice.runs);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Adds a node: its name, its site, its links, and its side in partitions.
+#include "analysis/input/node-names.h"
 #include "analysis/study/change/links.h"
 #include "analysis/study/change/rules.h"
 #include "helper/scenario/round-trips.h"
@@ -91,12 +92,7 @@ InAskedSite(NewNode node,
     auto neighbours = kind;
     std::erase_if(neighbours,
                   [&](const auto& each) { return scenario.topology.SiteOf(each) != site; });
-    auto stem = site + infix;
-    std::ranges::replace(stem, ' ', '-');
-    node.name =
-        FreeNodeName(scenario,
-                     stem + (stem.find_last_of("0123456789") + 1 == stem.size() ? "-" : "") +
-                         std::to_string(neighbours.size() + 1));
+    node.name = FreeNodeName(scenario, NodeNameInSite(site, neighbours.size() + 1, infix));
     node.twin = neighbours.empty() ? scenario.topology.sites.at(site).front() : neighbours.back();
     return node;
 }

@@ -64,7 +64,8 @@ AssignedTask(const LabOptions& options,
     task["scenario"] = ShortScenario(own.Given());
     task["hand_in"] = owner;
     task["hand_in"]["release"] = lab.release.empty() ? AssigningRelease() : lab.release;
-    task["marked"] = !options.exam && options.labs.empty(); // the page has the shipped labs
+    task["marked"] =
+        !options.exam && options.labs.empty(); // a page can grade only the built-in labs
     return task;
 }
 

@@ -320,7 +320,8 @@ PageTask(const Lab& lab, const LabValues& values)
             {"hints", TextsIn(&LabText::page, lab.hints, values)},
             {"questions", questions},
             {"checks", checks},
-            {"may_change", lab.mayChange}};
+            {"may_change", lab.mayChange},
+            {"may_try", lab.mayTry}};
 }
 
 OrderedJson

@@ -108,6 +108,7 @@ struct Lab
     bool countsFailures = true;         //!< whether failed requests count in latencies (LabSummary)
     bool wantsScenario = false;         //!< whether a scenario must be handed in
     std::vector<std::string> mayChange; //!< paths that may be changed, with all below them
+    std::vector<std::string> mayTry;    //!< Further paths that the web app offers, for experiments.
     /// Settings and variables that differ between students, with the values that there are. The
     /// first value is that of the lab without a student.
     std::map<std::string, std::vector<PlanValue>> vary;

@@ -269,6 +269,7 @@ ReadLab(std::string_view text, const std::filesystem::path& path)
                 "hints",
                 "scenario",
                 "may_change",
+                "may_try",
                 "vary",
                 "seeds",
                 "answers",
@@ -288,6 +289,7 @@ ReadLab(std::string_view text, const std::filesystem::path& path)
     lab.scenario = root.ScenarioFile("scenario");
     lab.wantsScenario = root.Has("may_change");
     lab.mayChange = Texts(root, "may_change");
+    lab.mayTry = Texts(root, "may_try");
     if (root.Has("vary"))
     {
         const auto vary = root.Object("vary");

@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "helper/scenario/checks.h"
 #include "model/base/contains.h"
+#include "model/base/option-hint.h"
 #include "model/base/regular-expression.h"
 
 #include <algorithm>
@@ -288,7 +289,7 @@ ObjectivesOf(const std::vector<Scenario>& scenarios, const std::vector<std::stri
         }
         catch (const InputError& error)
         {
-            throw InputError("--objective", error.what());
+            throw InputError(OptionHint("--objective", "objective"), error.what());
         }
     }
     for (const auto& scenario : scenarios)

@@ -8,6 +8,7 @@
 #include "analysis/study/review/percentile.h"
 #include "helper/scenario/document.h"
 #include "model/base/contains.h"
+#include "model/base/option-hint.h"
 #include "model/base/regular-expression.h"
 #include "model/workload/workload.h"
 
@@ -227,9 +228,9 @@ class LayoutPlanner
         {
             throw InputError(
                 m_layout.input.file,
-                fmt::format(
-                    "its review needs more than {} runs: use fewer --replications, or --pairs none",
-                    MOST_TRIALS));
+                fmt::format("its review needs more than {} runs{}",
+                            MOST_TRIALS,
+                            OptionHint(": use fewer --replications, or --pairs none")));
         }
     }
 

@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/topology/placements.h"
 
+#include "analysis/input/node-names.h"
 #include "analysis/output/text.h"
 #include "analysis/study/topology/choose-sites.h"
 #include "helper/topology/topology.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
+#include "model/base/option-hint.h"
 #include "model/raft/quorum-rule.h"
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <cctype>
+#include <map>
 #include <set>
 #include <stdexcept>
 
@@ -69,6 +72,24 @@ Apart(std::vector<std::string> nodes, const RttMatrix& matrix)
         }
     }
     return nodes;
+}
+
+/// Members are numbered instead if two sites would give them the same name.
+std::vector<std::string>
+NamedBySite(const RttMatrix& matrix, const ChosenSites& chosen)
+{
+    std::vector<std::string> names;
+    std::map<std::size_t, std::size_t> inSite;
+    for (const auto site : chosen)
+    {
+        const auto name = NodeNameInSite(matrix.sites[site], ++inSite[site]);
+        if (Contains(names, name))
+        {
+            return NumberedMembers(chosen.size());
+        }
+        names.push_back(name);
+    }
+    return names;
 }
 
 bool
@@ -184,7 +205,9 @@ ScenarioOf(const RttMatrix& matrix,
            const std::vector<std::size_t>& chosen,
            const ApiServerPlaces& places)
 {
-    const auto members = Apart(NumberedMembers(chosen.size()), matrix);
+    const auto members =
+        Apart(question.namesBySite ? NamedBySite(matrix, chosen) : NumberedMembers(chosen.size()),
+              matrix);
     auto apiServers = places.sites.empty() ? std::vector<std::string>()
                                            : Apart(NumberedApiServers(places.sites.size()), matrix);
     auto nodes = members;
@@ -247,8 +270,12 @@ struct ClusterPlaces
 std::vector<ClusterPlaces>
 PlaceClusters(const RttMatrix& matrix, const PlacementQuestion& question)
 {
-    auto choices = ChooseSites(matrix, question);
-    AddChoicesOfMasters(matrix, question, choices);
+    std::vector<ChosenSites> choices = {question.only};
+    if (question.only.empty())
+    {
+        choices = ChooseSites(matrix, question);
+        AddChoicesOfMasters(matrix, question, choices);
+    }
     if (choices.empty())
     {
         throw std::invalid_argument(
@@ -266,7 +293,8 @@ PlaceClusters(const RttMatrix& matrix, const PlacementQuestion& question)
     if (placements.empty())
     {
         throw std::invalid_argument("no placement has a member at the site of each API server: use "
-                                    "more members, or --topology external");
+                                    "more members" +
+                                    OptionHint(", or --topology external"));
     }
     return placements;
 }

@@ -31,6 +31,9 @@ enum class Survives
 /// More members than anybody runs: each write waits for a majority of them.
 inline constexpr std::size_t MOST_MEMBERS = 9;
 
+/// The sites of a cluster's members in ascending order: {0, 2, 2} has two members at site 2.
+using ChosenSites = std::vector<std::size_t>;
+
 struct PlacementQuestion
 {
     std::size_t members = 3; //!< at most MOST_MEMBERS
@@ -47,10 +50,11 @@ struct PlacementQuestion
     /// the fastest writes by round trips alone, with majorities. 0: all
     std::size_t best = 0;
     QuorumRule quorum = {};
+    ChosenSites only = {}; //!< The one placement to make. Empty: they are searched for.
+    /// Whether members are named after their sites, and not numbered across them. A name then
+    /// means the same site in every placement.
+    bool namesBySite = false;
 };
-
-/// The sites of a cluster's members in ascending order: {0, 2, 2} has two members at site 2.
-using ChosenSites = std::vector<std::size_t>;
 
 /// "fra, ams x2"
 std::string NameOfSites(const RttMatrix& matrix, const ChosenSites& chosen);

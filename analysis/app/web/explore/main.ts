@@ -3,74 +3,80 @@
 import { find } from "../shared/dom";
 import { hatching } from "../shared/look/charts";
 import { CompareView } from "./compare/view";
+import { Player } from "./core/player";
+import { Session } from "./core/session";
+import { state, update } from "./core/state";
+import { Works } from "./core/works";
 import { startEngines } from "./engine/engines";
-import { type Course, showLessons } from "./lessons/panel";
+import type { Course } from "./lessons/course";
+import { Labs } from "./lessons/labs";
+import { showLessons } from "./lessons/panel";
 import { signIn } from "./lessons/sign-in";
 import type { Task } from "./lessons/task";
-import type { Situation } from "./link/situation";
+import { type Given, Opener } from "./link/opener";
 import { ClusterMap } from "./map/map";
 import { Menu } from "./map/menu";
-import { withExample } from "./navigation/examples";
 import { showEvidence } from "./navigation/evidence";
 import { Gallery } from "./navigation/gallery";
-import { handover } from "./navigation/handover";
+import { takePasted } from "./navigation/pasted";
 import { showSave } from "./navigation/save";
-import { Tabs } from "./navigation/tabs";
+import { showTabs } from "./navigation/tabs";
 import { showAnswer } from "./parts/answer";
 import { showControls } from "./parts/controls";
 import { showHeader } from "./parts/header";
 import { showLines } from "./parts/lines";
 import { showLogs } from "./parts/logs";
 import { showSettings } from "./parts/settings";
+import { showSummary } from "./parts/summary";
 import { showTimeLine } from "./parts/time-line";
-import { Player } from "./core/player";
-import { Session } from "./core/session";
 import { Adviser } from "./sites/adviser";
+import { showOwnTable } from "./sites/own-table";
 import { examplesOf } from "./sites/tables";
 import { showSites } from "./sites/view";
-import { completer } from "./starts";
-import { state, update } from "./core/state";
 
-type Start = Situation & { program?: boolean; engine?: boolean; task?: Task };
-
-const stored: Start = JSON.parse(find("start").textContent ?? "");
+const stored: Given["start"] & { program?: boolean; engine?: boolean; task?: Task } = JSON.parse(
+  find("start").textContent ?? "",
+);
 const given: Course & { first: string; tables: Record<string, string> } = JSON.parse(find("given").textContent ?? "");
 
 const ask = startEngines(stored.program, stored.engine);
 
-const show = (start: Start) => {
+const show = (task?: Task) => {
+  const start = { scenario: task?.scenario ?? stored.scenario, sites: stored.sites };
+  const course = { ...given, task };
+  const tables = examplesOf(given.tables);
   const adviser = new Adviser(ask);
-  const examples = examplesOf(given.tables);
-  const course = { ...given, task: start.task };
-  const complete = completer(ask, adviser, start, given.first, examples, course);
-  const session = new Session(ask, (situation, resumes) => complete(withExample(situation), resumes));
+  const labs = new Labs(ask, course);
+  const works = new Works(JSON.stringify(start));
+  const opener = new Opener(ask, adviser, labs, works, { start, first: given.first, tables, course });
+  const session = new Session(ask, works, opener, async (work, route) => ({
+    lab: route.lab ? await labs.task(route.lab) : undefined,
+    ...(await adviser.place(work, route)),
+  }));
   const player = new Player(session);
   const menu = new Menu(find("menu"));
 
   find("screen").before(hatching());
-  const tabs = new Tabs(session, player, handover(ask, adviser));
-  const gallery = new Gallery(session, player);
-  const { simulations } = new CompareView(session, ask, menu, {
-    cluster: () => tabs.last.cluster.scenario ?? start.scenario ?? given.first,
-    pickExample: (take) => gallery.pick(take),
-  });
-  showSave(session, ask, menu, simulations);
+  showTabs(session);
+  const compare = new CompareView(session, ask, menu, new Gallery(session, ask, works));
+  showSave(session, ask, menu, compare);
   showHeader(session);
   showAnswer(session);
+  showSummary(compare.simulations);
   showLines(session);
   showLogs();
   showControls(player);
-  showSites(session, player, adviser, menu, examples, showEvidence(ask, session, player));
+  showSites(session, player, adviser, menu, tables);
+  takePasted(ask, session, showOwnTable(session, adviser, tables), showEvidence(ask, session));
   showTimeLine(session, player);
   new ClusterMap(session, player, menu);
-  showLessons(session, player, ask, course);
+  showLessons(session, course);
   showSettings(session);
   const sizes = new ResizeObserver(() => requestAnimationFrame(() => update({ size: state.size + 1 })));
   for (const map of document.querySelectorAll(".map")) sizes.observe(map);
-  player.goOn();
 
   Object.assign(window, { etcdlab: { ask, state, session, player } }); // for the browser's console, and for tests
 };
 
-if (stored.task?.variants) signIn(ask, stored.task).then((task) => show({ task, scenario: task.scenario }));
-else show(stored);
+if (stored.task?.variants) signIn(ask, stored.task).then(show);
+else show(stored.task);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The first screen of a review's report.
-import { toLink } from "../explore/link/situation";
+import { toLink } from "../explore/link/link";
 import { copyText } from "../shared/copy-text";
 import { html } from "../shared/dom";
 import { writeBadged } from "../shared/chart/badge";

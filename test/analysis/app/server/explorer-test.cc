@@ -174,9 +174,9 @@ TEST(PageScenario, APageCanGetAnotherStart)
     const auto one = ReadScenarioText(R"({"extends": "baseline"})", "one");
     const auto other = ReadScenarioText(R"({"extends": "baseline", "leader": "e1"})", "one");
     const auto page = [](const std::string& start) { return "<p>a</p>\n" + start + "<p>b</p>\n"; };
-    EXPECT_EQ(WithStart(page(StartElement(one, true)), StartElement(other, false)),
+    EXPECT_EQ(WithElement(page(StartElement(one, true)), StartElement(other, false)),
               page(StartElement(other, false)));
-    EXPECT_THROW(WithStart("<p>a</p>", StartElement(other, false)), std::invalid_argument);
+    EXPECT_THROW(WithElement("<p>a</p>", StartElement(other, false)), std::invalid_argument);
 }
 
 TEST(PageScenario, IsShortAndSaysAllOfIt)

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rangeOf } from "../../../../analysis/app/web/explore/compare/vary/range";
-import { fromLink } from "../../../../analysis/app/web/explore/link/situation";
+import { fromLink } from "../../../../analysis/app/web/explore/link/link";
 import links from "../../../releases/links.json";
 
 for (const { release, link, situation } of links)

@@ -6,21 +6,16 @@ import { badge } from "../../shared/chart/badge";
 import { bySite, nodesIn } from "../../shared/run/sites";
 import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
-import type { Pair, SideName } from "../link/situation";
+import type { Pair, SideName } from "../core/work";
 import type { Item, Menu } from "../map/menu";
+import type { Gallery } from "../navigation/gallery";
 import type { Result, Setup } from "./pair/answers";
 import { differencesOf, settingOf } from "./pair/differences";
 import type { Edits } from "./pair/edits";
-import { type Both, both, otherOf, pairOf, SIDES } from "./pair/pairs";
+import { type Both, both, linkedSides, otherOf, pairOf, SIDES, withSideAsCluster } from "./pair/pairs";
 import { orderOf, SideMap } from "./side-map";
 import type { Simulations } from "./pair/simulations";
 import { titleOf } from "./pair/wording";
-
-/** Where else a side's scenario can come from. */
-export interface Sources {
-  cluster(): string;
-  pickExample(take: (title: string, scenario: string) => void): void;
-}
 
 /** How long the slowest request takes on screen, in ms. */
 const ON_SCREEN = 3500;
@@ -78,7 +73,7 @@ export class SetupPanel {
     private readonly simulations: Simulations,
     private readonly edits: Edits,
     private readonly menu: Menu,
-    private readonly sources: Sources,
+    private readonly gallery: Gallery,
   ) {
     set(this.moving, { change: () => this.animate() });
   }
@@ -126,7 +121,7 @@ export class SetupPanel {
     cancelAnimationFrame(this.frame);
     const pace = Math.max(...SIDES.map((side) => this.maps[side].slowest)) / ON_SCREEN;
     const next = (time: number) => {
-      const goesOn = this.moving.checked && state.situation.view === "compare";
+      const goesOn = this.moving.checked && state.route.view === "compare";
       for (const side of SIDES) this.maps[side].animate(goesOn ? time * pace : Number.NaN);
       if (goesOn) this.frame = requestAnimationFrame(next);
     };
@@ -152,7 +147,7 @@ export class SetupPanel {
   }
 
   private openMenu(side: SideName) {
-    const [pair, other] = [pairOf(state.situation), otherOf(side)];
+    const [pair, other] = [pairOf(state.work), otherOf(side)];
     const choose = (title: string, scenario: string) => this.edits.choose(side, title, scenario);
     const picker = html("input", { type: "file", accept: ".json,.yaml,.yml" });
     set(picker, {
@@ -160,17 +155,19 @@ export class SetupPanel {
         for (const file of picker.files ?? []) choose(file.name.replace(/\.\w+$/, ""), await textOf(file));
       },
     });
-    const { lab } = state.situation;
+    const isClusterShown = linkedSides(state.work).length > 0;
+    const openInCluster: Item = [
+      "Open in Cluster",
+      isClusterShown ? "to add faults or change any setting" : "in place of the cluster that is there",
+      () => this.session.edit((work) => withSideAsCluster(work, side), { view: "cluster", at: 0 }),
+    ];
+    const takeCluster: Item = ["Current cluster", "from the Cluster tab", () => choose("", state.work.scenario)];
     const items: Item[] = [
-      [
-        "Open in Cluster",
-        "to add faults or change any setting",
-        () => this.session.open({ view: "messages", scenario: pair[side].scenario, compare: pair, side, lab }),
-      ],
+      ...(state.lab ? [] : [openInCluster]),
       [`Copy of ${other}`, "the same scenario", () => this.edits.copy(side, false)],
       [`${other} with a leader proxy`, "next to each API server", () => this.edits.copy(side, true)],
-      ["Current cluster", "from the Cluster tab", () => choose("", this.sources.cluster())],
-      ["Example…", "a built-in scenario", () => this.sources.pickExample(choose)],
+      ...(isClusterShown && !state.work.opening ? [] : [takeCluster]),
+      ["Example…", "a built-in scenario", () => this.gallery.pick(choose)],
       ["Open a file…", "a scenario in YAML or JSON", () => picker.click()],
       [
         `Save ${side}.json`,

@@ -1,26 +1,29 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The Compare view: it follows the situation's pair, simulates it, and shows the result.
+// The Compare view: it follows the document's pair, simulates it, and shows the result.
 import { timeText } from "../../shared/chart/breakdown";
 import { installsOf } from "../../shared/chart/installs";
 import { timelinesOf } from "../../shared/chart/timelines";
 import { unbroken } from "../../shared/chart/words";
 import { find, html, press, set, write, writeMessage } from "../../shared/dom";
-import { writeBadged } from "../../shared/chart/badge";
+import { badge, writeBadged } from "../../shared/chart/badge";
 import { toast } from "../../shared/look/frame";
 import type { Review } from "../../shared/review/review";
 import type { Headline } from "../../shared/story/headline";
+import { isLesson } from "../core/route";
 import type { Session } from "../core/session";
 import { state, watch } from "../core/state";
 import type { Ask } from "../engine/engines";
-import type { Pair } from "../link/situation";
+import type { CompareSettings, Pair, SideName } from "../core/work";
 import type { Menu } from "../map/menu";
+import type { Gallery } from "../navigation/gallery";
+import { headedTable, summaryOf } from "../parts/summary";
 import { FailuresPane } from "./failures/pane";
 import type { Result, Setup, Verdict } from "./pair/answers";
 import { settingOf } from "./pair/differences";
 import { Edits, type Model } from "./pair/edits";
 import { latencyBarsOf } from "./latency-bars";
-import { type Both, both, bothAwaited, comparing, pairOf, SIDES } from "./pair/pairs";
-import { SetupPanel, type Sources } from "./setup-panel";
+import { type Both, both, bothAwaited, linkedSides, otherOf, pairOf, SIDES, withPinnedCluster } from "./pair/pairs";
+import { SetupPanel } from "./setup-panel";
 import { askedSide, Simulations } from "./pair/simulations";
 import { VaryPane } from "./vary/pane";
 import { failuresOf, headlineOf, isThesis, mismatchOf, noteOf, speedOf, titleOf } from "./pair/wording";
@@ -52,13 +55,14 @@ export class CompareView {
   private readonly root = find("compare");
   private readonly workloads: HTMLElement;
   private readonly models: HTMLElement;
-  private work = new AbortController();
+  private questions = new AbortController();
+  private following = Promise.resolve();
   private drawMaps = () => {};
 
-  constructor(session: Session, ask: Ask, menu: Menu, sources: Sources) {
+  constructor(session: Session, ask: Ask, menu: Menu, gallery: Gallery) {
     this.simulations = new Simulations(ask);
     this.edits = new Edits(session, this.simulations, () => this.drawMaps());
-    this.panel = new SetupPanel(session, this.simulations, this.edits, menu, sources);
+    this.panel = new SetupPanel(session, this.simulations, this.edits, menu, gallery);
     this.vary = new VaryPane(this.simulations, this.edits);
     this.failures = new FailuresPane(session, this.simulations.reviewer, this.edits);
     const { edits } = this;
@@ -72,22 +76,22 @@ export class CompareView {
       button("model-etcd", "etcd’s protocol", () => edits.model("etcd")),
       button("model-thesis", "Thesis’ model", () => edits.model("thesis")),
     );
-    const open = (pane: (pair: Pair) => Partial<Pair>) =>
-      edits.replace((pair) => ({ ...pair, vary: undefined, failures: undefined, ...pane(pair) }));
+    const open = (pane: CompareSettings["pane"]) => () =>
+      session.note((work) => ({ ...work, compare: { ...work.compare, pane } }));
     const panes = html(
       "div",
       { class: "tabs" },
-      button("to-breakdown", "Breakdown", () => open(() => ({}))),
-      button("to-vary", "Vary a setting", () => open(({ vary = {} }) => ({ vary }))),
-      button("to-failures", "Failures", () => open(() => ({ failures: true }))),
+      button("to-breakdown", "Breakdown", open("breakdown")),
+      button("to-vary", "Vary a setting", open("vary")),
+      button("to-failures", "Failures", open("failures")),
     );
-    const back = () => session.open({ ...state.situation, view: "messages", compare: undefined });
+    const back = () => session.go({ view: "cluster" });
     this.root.append(
       html("button", { id: "to-cluster", class: "linked", click: back }, "‹ Back to the cluster"),
       html(
         "div",
         { id: "verdict-of-pair", "aria-live": "polite" },
-        html("h1", { id: "compared" }, "Simulating both scenarios…"),
+        html("h1", { id: "compared", tabindex: -1 }, "Simulating both scenarios…"),
         html("p", { id: "because" }),
       ),
       this.panel.element,
@@ -97,35 +101,52 @@ export class CompareView {
         html("div", { id: "tools" }, panes, this.workloads, this.models, this.failures.tools),
         html("div", { id: "breakdown" }),
         html("div", { id: "metrics", class: "numbers", tabindex: 0, role: "group", "aria-label": "Metrics" }),
+        html("div", { id: "summaries" }),
         this.vary.element,
         this.failures.element,
         html("ul", { id: "cautions" }),
         html("p", { id: "note" }),
       ),
     );
-    press("pin", () => session.open(comparing(state.situation)));
+    // Only a lab's copies are ever replaced by pinning.
+    const pins = () => Boolean(state.lab) || linkedSides(state.work).length === SIDES.length;
+    press("pin", () =>
+      pins()
+        ? session.edit((work) => withPinnedCluster(work, Boolean(state.lab)), { view: "compare" })
+        : session.go({ view: "compare" }),
+    );
     watch(
-      () => [state.situation.side, state.situation.lab],
+      () => [state.work, state.lab],
       () => {
-        const { side, lab } = state.situation;
-        write(find("pin"), side ? `Back to Compare, as ${side}` : "Pin to compare");
-        find("to-cluster").hidden = !lab;
+        const [side] = linkedSides(state.work);
+        write(find("pin"), pins() ? "Pin to compare" : side ? `Compare with ${otherOf(side)}` : "Back to Compare");
+        find("to-cluster").hidden = !isLesson(state.route);
       },
     );
     watch(
-      () => [state.situation.view === "compare" && JSON.stringify(pairOf(state.situation))],
-      () => this.follow(),
+      () => [state.route.view === "compare" && JSON.stringify(pairOf(state.work))],
+      () => {
+        this.following = this.follow();
+      },
     );
     new ResizeObserver(() => requestAnimationFrame(() => this.root.offsetParent && this.drawMaps())).observe(
       this.panel.element,
     );
   }
 
+  /** Waits until all that the view simulates is shown. */
+  async settled(): Promise<void> {
+    for (let awaited: Promise<void> | undefined; awaited !== this.following;) {
+      awaited = this.following;
+      await awaited;
+    }
+  }
+
   private async follow() {
-    this.work.abort();
-    if (state.situation.view !== "compare") return;
-    this.work = new AbortController();
-    const [pair, { signal }] = [pairOf(state.situation), this.work];
+    this.questions.abort();
+    if (state.route.view !== "compare") return;
+    this.questions = new AbortController();
+    const [pair, { signal }] = [pairOf(state.work), this.questions];
     set(this.root, { "data-stale": true, "aria-busy": "true" });
     try {
       await this.show(await this.simulations.bySite(pair), signal);
@@ -133,6 +154,7 @@ export class CompareView {
       if (signal.aborted) return;
       this.say(["These scenarios could not be compared.", (error as Error).message]);
       find("breakdown").replaceChildren();
+      find("summaries").replaceChildren();
       this.showMetrics();
       this.vary.element.hidden = true;
       this.failures.element.hidden = this.failures.tools.hidden = true;
@@ -143,13 +165,14 @@ export class CompareView {
   private async show(pair: Pair, signal: AbortSignal) {
     const named = <T>(side: string, answer: Promise<T>) =>
       answer.catch((error) => Promise.reject(new Error(`${side}: ${error.message}`)));
-    pressed("to-breakdown", !pair.vary && !pair.failures);
-    pressed("to-vary", Boolean(pair.vary));
-    pressed("to-failures", Boolean(pair.failures));
-    this.failures.element.hidden = this.failures.tools.hidden = !pair.failures;
+    const { pane = "breakdown" } = pair;
+    for (const each of ["breakdown", "vary", "failures"]) pressed(`to-${each}`, each === pane);
+    this.failures.element.hidden = this.failures.tools.hidden = pane !== "failures";
+    find("summaries").hidden = pane !== "breakdown";
+    const isVaried = pane === "vary";
     const setups = await bothAwaited((side) => named(side, this.simulations.setup(pair, side, signal)));
     const titles = both((side) => titleOf(pair, setups, side));
-    const varied = pair.vary && this.vary.prepare(pair, setups);
+    const varied = isVaried ? this.vary.prepare(pair, setups) : undefined;
     this.drawMaps = () => this.panel.show(pair, setups, undefined, varied);
     this.drawMaps();
     const simulated = bothAwaited((side) => named(side, this.simulations.result(pair, side, signal))).then(
@@ -159,7 +182,7 @@ export class CompareView {
         return results;
       },
     );
-    if (pair.failures) {
+    if (pane === "failures") {
       simulated.catch(() => undefined); // only the maps use these runs, so the review does not depend on them
       return this.showFailures(pair, titles, signal);
     }
@@ -172,15 +195,15 @@ export class CompareView {
     this.models.hidden = !SIDES.some(
       (side) => (isThesis(setups) && forwards(results[side])) || setups[side].cluster.accounting === "thesis",
     );
-    this.vary.element.hidden = !pair.vary;
-    find("breakdown").hidden = Boolean(pair.vary);
-    write(find("note"), noteOf(setups, Boolean(results.A.install), !pair.vary));
-    this.showMetrics(pair.vary ? undefined : verdict);
+    this.vary.element.hidden = !isVaried;
+    find("breakdown").hidden = isVaried;
+    write(find("note"), noteOf(setups, Boolean(results.A.install), !isVaried));
+    this.showMetrics(isVaried ? undefined : verdict);
     set(this.root, { "data-stale": false });
-    if (pair.vary)
-      return this.vary.run(titles, setups, (headline) => this.say(mismatchOf(results) ?? headline), signal);
+    if (isVaried) return this.vary.run(titles, setups, (headline) => this.say(mismatchOf(results) ?? headline), signal);
     this.say(headlineOf(setups, results, verdict));
     this.showBreakdown(titles, setups, results);
+    this.showSummaries(titles, results);
     if (this.models.hidden || !verdict.only_speed || setups.A.cluster.accounting !== setups.B.cluster.accounting)
       return;
     // The other model's result labels its button, and is ready when the button is pressed.
@@ -242,20 +265,22 @@ export class CompareView {
     );
   }
 
+  private showSummaries(titles: Both<string>, results: Both<Result>) {
+    const summary = (side: SideName) =>
+      html(
+        "div",
+        { class: `summary side-${side}` },
+        html("h2", {}, badge(side), titles[side]),
+        ...summaryOf(results[side].results, results[side].leader, side),
+      );
+    find("summaries").replaceChildren(...SIDES.map(summary));
+  }
+
   /** The bars alone explain a verdict that is only about speed. */
   private showMetrics(verdict?: Verdict) {
-    const [head = [], ...rows] = verdict?.only_speed ? [] : (verdict?.table ?? []);
-    find("metrics").hidden = rows.length === 0;
-    find("metrics").replaceChildren(
-      html(
-        "table",
-        {},
-        html("tr", {}, ...head.map((name) => (name ? html("th", { scope: "col" }, name) : html("td")))),
-        ...rows.map(([label, ...cells]) =>
-          html("tr", {}, html("th", { scope: "row" }, label), ...cells.map((cell) => html("td", {}, cell))),
-        ),
-      ),
-    );
+    const rows = verdict?.only_speed ? [] : (verdict?.table ?? []);
+    find("metrics").hidden = rows.length < 2;
+    find("metrics").replaceChildren(headedTable(rows));
     showWarnings(verdict?.warnings ?? []);
   }
 

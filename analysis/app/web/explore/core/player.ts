@@ -2,7 +2,7 @@
 // Lets the time on screen pass: as fast as one reads, or one step at a time.
 import { clamp, isStill } from "../../shared/dom";
 import { INSTANT, latest } from "../../shared/run/members";
-import { playsRun } from "../link/situation";
+import { playsRun } from "./route";
 import type { Session } from "./session";
 import { state, update, watch } from "./state";
 import { LONGEST_FRAME, readingTime, STILL_AT, type Step } from "../../shared/story/step";
@@ -16,6 +16,12 @@ export class Player {
   private frame = 0;
 
   constructor(private readonly session: Session) {
+    watch(
+      () => [state.key, state.route.view],
+      () => {
+        this.halt = Infinity;
+      },
+    );
     watch(
       () => [state.playing],
       () => {
@@ -32,7 +38,7 @@ export class Player {
 
   /** Plays, unless the reader wants nothing to move. */
   goOn(): void {
-    if (playsRun(state.situation) && state.now < this.until()) this.play(!isStill());
+    if (playsRun(state.route) && state.now < this.until()) this.play(!isStill());
   }
 
   go(now: number): void {
@@ -81,7 +87,7 @@ export class Player {
 
   /** The moment after `passed` ms of the reader's time. At reading speed no step is left out. */
   private later(passed: number) {
-    if (state.situation.view === "sites") return state.now + passed;
+    if (state.route.view === "sites") return state.now + passed;
     if (this.speed > 0) return state.now + passed * this.speed;
     const step = latest(state.steps, state.now);
     const idle = Math.min(0.4, this.until() / 20000); // the shortest run lasts 20 s

@@ -1,169 +1,207 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// From what people do to what the page shows: a change makes a scenario, that goes into the address, and the address is
-// simulated.
+// All that people do goes through here, one thing at a time: going somewhere, editing the document, and Undo. The
+// document is saved, then shown, and then its cluster is simulated.
+import { isStill } from "../../shared/dom";
+import type { Change } from "../../shared/run/cluster";
+import { withEditedCluster } from "../compare/pair/pairs";
 import type { Ask } from "../engine/engines";
-import { type Address, keepInAddress } from "../link/address";
-import { playsRun, type Situation } from "../link/situation";
-import { placesOf } from "../../shared/map/places";
-import type { Change, Cluster } from "../../shared/run/cluster";
-import type { Told } from "../../shared/run/history";
-import { courseOf } from "../../shared/run/run";
-import { complain, state, update, watch, watchRun } from "./state";
-import { storyOf } from "../../shared/story/story";
+import { Address, addressOf, type Entry } from "../link/address";
+import { fromLink, type Link } from "../link/link";
+import type { Opened, Opener } from "../link/opener";
+import { playsRun, type Route } from "./route";
+import { Simulation } from "./simulation";
+import { complain, type State, state, update, watch } from "./state";
+import { onSavedElsewhere } from "./storage";
+import type { Work } from "./work";
+import { isOwnKey, type Snapshot, type Works } from "./works";
 
-/** Adds the scenario to a situation that names none. @param resumes whether a lab continues with its checked cluster */
-export type Complete = (situation: Situation, resumes?: boolean) => Promise<Situation>;
+/** What a view needs of the engine before it can show a document. */
+export type Derive = (work: Work, route: Route) => Promise<Partial<State>>;
 
-type Progress = Partial<Told> & { ended: number; total: number };
+/** The playback time goes into the address when it has rested for this long, in ms. */
+const REST_MS = 500;
 
-/** Only a run with so few requests is simulated on a guess: a change has to wait for it. */
-const FEW_REQUESTS = 100;
+/** A lab waits for its student, and a lecture for its speaker. */
+const playsByItself = ({ view, lab, lecture, present }: Route) =>
+  view === "cluster" && !lab && !lecture && !present && !isStill();
 
 export class Session {
+  readonly simulation: Simulation;
   private readonly address: Address;
-  private questions = new AbortController(); // they end with the scenario that they are about, and with Stop
-  private turn: Promise<unknown> = Promise.resolve(); // changes wait for each other
-  private waiting = 0; // changes
-  private simulation?: Promise<void>;
-  private asked?: string; // the scenario that was simulated last, unless that failed
-  private from = 0; // and from when its messages were asked for
-  private prepared?: { scenario: string; told: Told };
-  private drafted?: Change[];
-  private drafting = false;
+  private home?: string; // see Entry
+  private turn: Promise<unknown> = Promise.resolve();
+  private waiting = 0;
 
   constructor(
-    private readonly engine: Ask,
-    private readonly complete: Complete,
+    engine: Ask,
+    private readonly works: Works,
+    private readonly opener: Opener,
+    private readonly derive: Derive,
   ) {
-    this.address = keepInAddress((trouble = "") => {
-      const situation = this.address.now();
-      update({
-        trouble,
-        now: situation.at ?? 0,
-        ...(situation.at || situation.lecture || situation.present ? { playing: false } : {}),
-      });
-      this.inTurn(async () => {
-        const whole = await complete(situation, true).catch((error) => {
-          complain(error);
-          return complete({});
-        });
-        if (whole.view === "sites") update({ playing: false });
-        if (situation === this.address.now()) this.show(whole);
-      });
-    });
+    this.simulation = new Simulation(
+      engine,
+      () => this.waiting > 0,
+      () => this.tellBusy(),
+    );
+    this.address = new Address((link, entry) => this.inTurn(() => this.arrive(link, entry)));
+    onSavedElsewhere((key) => key === state.key && this.inTurn(() => this.stay(this.route())));
     let resting: number | undefined;
     watch(
       () => [state.playing || state.now],
       () => {
         clearTimeout(resting);
-        if (!state.playing && state.run) resting = setTimeout(() => state.busy || this.keepMoment(), 500);
-      },
-    );
-    // Of a long run the engine tells the messages for a part of the time.
-    watchRun(
-      ({ now, busy }) => [now, busy],
-      ({ run: { history }, now, busy }) => {
-        const [begin, end] = history.window;
-        // who goes back may go further
-        const from = Math.max(0, Math.floor(now < begin ? now - (end - begin) / 3 : now));
-        if ((now < begin || now > end) && from !== this.from && !busy && this.asked && !this.questions.signal.aborted)
-          this.simulate(from);
+        if (!state.playing && state.run) resting = setTimeout(() => state.busy || this.keepMoment(), REST_MS);
       },
     );
   }
 
-  /** Asks about the scenario on screen. */
-  async ask<Answer>(what: string, question: object = {}, onPartial?: (known: Progress) => void): Promise<Answer> {
-    if (this.questions.signal.aborted) this.questions = new AbortController();
-    const { signal } = this.questions;
-    const tell = (known: Progress) => {
-      update({ progress: `${known.ended}${known.total > 0 ? ` of ${known.total}` : ""} requests` });
-      onPartial?.(known);
-    };
-    try {
-      return await this.engine<Answer, Progress>(
-        what,
-        { scenario: state.situation.scenario, ...question },
-        { signal, onPartial: tell },
-      );
-    } finally {
-      if (!signal.aborted) update({ progress: "" });
-    }
+  /** Goes to what a link holds. Like the methods below, it returns whether it did, when the new run is there. */
+  open(link: Link): Promise<boolean> {
+    return this.act(async () => this.leaveFor(await this.opener.open(link, this.home), link.at === undefined));
   }
 
-  /** Lets the engine change the scenario. @returns whether it did, when the new run is there */
-  async change(changes: Change[], more: Situation = {}): Promise<boolean> {
-    this.drafted = undefined;
-    update({ trouble: "" });
-    const done = await this.inTurn(async () =>
-      this.become({ ...state.situation, ...more, scenario: await this.changed(changes) }),
-    );
-    if (!done && this.asked) this.show(state.situation);
-    await this.simulation;
-    return done;
+  /** Goes to one of the user's saved documents. */
+  resume(key: string): Promise<boolean> {
+    return this.act(async () => this.leaveFor(await this.opener.open({}, key), true));
   }
 
-  /** Simulates changes that are likely to be asked for next, while somebody reads a menu. */
-  prepare(changes: Change[]): void {
-    if (state.busy || !state.run || state.run.history.requests.length > FEW_REQUESTS) return;
-    this.turn = this.turn
-      .then(async () => {
-        const scenario = await this.changed(changes);
-        this.prepared = {
-          scenario,
-          told: await this.engine<Told>("history", { scenario }, { signal: AbortSignal.timeout(1000) }),
-        };
-      })
-      .catch(() => undefined); // the change itself will say why
+  /** Goes to a new document, which is the one that this page begins with. */
+  restart(): Promise<boolean> {
+    return this.open({ ...this.opener.start(), view: "cluster" });
   }
 
-  /** Shows what changes would cost, without making them. Of those that come meanwhile only the last is worked out. */
-  async draft(changes: Change[]): Promise<void> {
-    this.drafted = changes;
-    if (this.drafting) return;
-    this.drafting = true;
-    const draft = await this.changed(changes)
-      .then((scenario) => this.engine<Cluster>("cluster", { scenario, conditions: state.run?.conditions }))
-      .catch(() => undefined); // the change itself will say why
-    this.drafting = false;
-    if (!this.drafted) return;
-    update({ draft });
-    if (this.drafted !== changes) this.draft(this.drafted);
-  }
-
-  /** Begins with another situation, at the time that it names. */
-  async open(situation: Situation): Promise<void> {
-    update({ trouble: "" });
-    await this.inTurn(async () => {
-      const whole = await this.complete(situation);
-      this.become(whole, whole.at ?? 0);
+  /** Goes to another view of the same document. */
+  go(to: Partial<Route>): Promise<boolean> {
+    return this.act(() => {
+      const route = this.route(to);
+      return this.leaveFor({ key: state.key, route }, !route.at);
     });
-    await this.simulation;
   }
 
-  /** Changes what is not the scenario, without a step for Undo. */
-  note(more: Situation): void {
-    update({ situation: { ...state.situation, ...more } });
-    this.address.amend(state.situation);
+  /** Changes the document, with a step for Undo. @param to where the result is shown, if not here */
+  edit(next: (work: Work) => Work | Promise<Work>, to: Partial<Route> = {}): Promise<boolean> {
+    return this.act(async () => {
+      const before = this.snapshot();
+      const work = await next(before.work);
+      const route = this.route(to);
+      if (JSON.stringify(work) !== JSON.stringify(before.work))
+        this.works.edit(state.key, before, { work, view: route.view });
+      await (route.view === before.view
+        ? this.stay(route, "at" in to)
+        : this.leaveFor({ key: state.key, route }, true));
+    });
   }
 
-  link(): Promise<string> {
+  /** An edit in which the engine changes the cluster. */
+  change(changes: Change[], more: Partial<Work> = {}, to?: Partial<Route>): Promise<boolean> {
+    return this.edit(
+      async (work) => withEditedCluster({ ...work, ...more }, await this.simulation.changed(work.scenario, changes)),
+      to,
+    );
+  }
+
+  /** Changes how the document is shown, without a step for Undo. */
+  note(next: (work: Work) => Work): Promise<boolean> {
+    return this.act(() => {
+      const { work, view } = this.snapshot();
+      this.works.put(state.key, { work: next(work), view });
+      return this.stay(this.route());
+    });
+  }
+
+  /** Undo and Redo show the view and the moment in which the document looked like that. */
+  step(direction: "undo" | "redo"): Promise<boolean> {
+    return this.act(async () => {
+      const reached = this.works.step(state.key, direction, this.snapshot());
+      if (!reached) return;
+      update({ playing: false });
+      await this.stay(this.route({ view: reached.view, at: reached.at }), true);
+    });
+  }
+
+  /** Simulates likely changes while somebody reads a menu. The change itself waits for that, and reports any error. */
+  prepare(changes: Change[]): void {
+    this.turn = this.turn.then(() => this.simulation.prepare(changes)).catch(() => undefined);
+  }
+
+  /** Waits for the edits that have been asked for. */
+  async link(): Promise<string> {
+    await this.turn;
     this.keepMoment();
-    return this.address.link();
+    return addressOf(state.route, state.work);
   }
 
-  stop(): void {
-    this.questions.abort();
-    update({ progress: "" });
+  /** Waits for the edits that have been asked for, and for their run. */
+  async settled(): Promise<void> {
+    while (state.busy) await Promise.all([this.turn, this.simulation.running]);
+  }
+
+  private route(to: Partial<Route> = {}): Route {
+    return { ...state.route, at: state.now || undefined, ...to };
+  }
+
+  private snapshot(): Snapshot {
+    const { view, at } = this.route();
+    return { work: this.works.read(state.key)?.work ?? state.work, view, at };
+  }
+
+  private entry(): Entry {
+    return { route: state.route, key: state.key, home: this.home };
   }
 
   private keepMoment() {
-    this.note({ at: state.now || undefined });
+    if (state.route.at === this.route().at) return;
+    update({ route: this.route() });
+    this.address.replace(this.entry(), state.work);
   }
 
-  private async changed(changes: Change[]): Promise<string> {
-    return (await this.engine<{ scenario: string }>("change", { scenario: state.situation.scenario, changes }))
-      .scenario;
+  /** A lab's entry does not choose the document, because another student may have signed in since. */
+  private async arrive(text: string, entry?: Entry) {
+    update({ trouble: "" });
+    this.home = entry ? entry.home : this.home;
+    const reopen = async (): Promise<[Opened, at?: number]> => {
+      if (entry && !entry.route.lab && this.works.read(entry.key)) return [entry, entry.route.at];
+      const link = entry?.route.lab ? entry.route : await fromLink(text);
+      return [await this.opener.open(link, this.home), link.at];
+    };
+    const [opened, at] = await reopen().catch(async (error): Promise<[Opened]> => {
+      complain(error);
+      return [await this.opener.open({}, this.home)];
+    });
+    await this.show(opened, { now: opened.route.at ?? 0, playing: at === undefined && playsByItself(opened.route) });
+    // The address of the page itself stays as it is, so that a bookmark continues with the latest work.
+    this.address.replace(this.entry(), text && (entry || opened.route.lab) ? state.work : undefined);
+  }
+
+  private async leaveFor(opened: Opened, mayPlay: boolean) {
+    this.keepMoment();
+    await this.show(opened, { now: opened.route.at ?? 0, playing: mayPlay && playsByItself(opened.route) });
+    this.address.push(this.entry(), state.work);
+  }
+
+  /** @param movesTime whether the playback time becomes the route's */
+  private async stay(route: Route, movesTime = false) {
+    await this.show({ key: state.key, route }, movesTime ? { now: route.at ?? 0 } : {});
+    this.address.replace(this.entry(), state.work);
+  }
+
+  private async show({ key, route }: Opened, playback: Partial<State>) {
+    const work = this.works.read(key)?.work ?? state.work;
+    const derived = await this.derive(work, route);
+    const { undo, redo } = this.works.historyOf(key);
+    if (isOwnKey(key)) this.home = key;
+    else if (derived.lab?.hand_in) this.home = undefined; // an assigned lab is its page's home
+    update({ key, route, work, canUndo: undo.length > 0, canRedo: redo.length > 0, ...derived, ...playback });
+    if (!playsRun(route)) update({ playing: false });
+    this.simulation.follow();
+  }
+
+  private async act(task: () => Promise<void>): Promise<boolean> {
+    update({ trouble: "" });
+    const done = await this.inTurn(task);
+    if (!done && state.run) this.simulation.follow(); // a node that was dragged returns
+    await this.simulation.running;
+    return done;
   }
 
   private inTurn(task: () => Promise<void>): Promise<boolean> {
@@ -187,69 +225,6 @@ export class Session {
   }
 
   private tellBusy() {
-    update({ busy: this.waiting > 0 || this.simulation !== undefined });
-  }
-
-  private become(situation: Situation, now = state.now) {
-    this.keepMoment(); // Undo comes back to it
-    this.address.become({ ...situation, at: now || undefined });
-    update({ now });
-    this.show(this.address.now());
-  }
-
-  private show(situation: Situation) {
-    update({ situation, canUndo: this.address.canGoBack() });
-    if (!playsRun(situation)) update({ playing: false });
-    else if (situation.scenario !== this.asked || this.questions.signal.aborted) {
-      this.stop();
-      this.questions = new AbortController();
-      this.simulate(state.now >= this.from ? this.from : 0);
-    } else if (state.run && !this.simulation)
-      update({ draft: undefined, places: placesOf(state.run.cluster, situation.places) });
-  }
-
-  private async historyOf(scenario: string | undefined, from: number, soFar: (told: Told) => void): Promise<Told> {
-    if (this.prepared && this.prepared.scenario === scenario && from === 0) return this.prepared.told;
-    return this.ask<Told>(
-      "history",
-      { from },
-      (known) => known.history && known.history.until >= state.now && soFar(known as Told),
-    );
-  }
-
-  private simulate(from: number) {
-    const { scenario } = state.situation;
-    [this.asked, this.from] = [scenario, from];
-    let taken = 0;
-    const take = async (told: Told, whole: boolean) => {
-      const [own, course] = [++taken, courseOf(told)];
-      const cluster = await this.engine<Cluster>("cluster", { scenario, conditions: course.conditions });
-      if (own !== taken || this.asked !== scenario) return;
-      const run = { ...course, cluster };
-      // A node that is on its way to another place stays there.
-      const places = placesOf(cluster, this.drafted || this.waiting > 0 ? state.places : state.situation.places);
-      update({
-        run,
-        steps: storyOf(run),
-        draft: undefined,
-        places,
-        now: whole ? Math.min(state.now, told.history.until) : state.now,
-      });
-    };
-    const fail = (error: Error) => {
-      if (error.name === "AbortError" || this.asked !== scenario) return;
-      this.asked = undefined;
-      // the old run is not this scenario's
-      update({ trouble: error.message, run: undefined, steps: [], playing: false });
-    };
-    const simulation = this.historyOf(scenario, from, (told) => take(told, false).catch(complain))
-      .then((told) => take(told, true))
-      .catch(fail)
-      .finally(() => {
-        if (this.simulation === simulation) this.simulation = undefined;
-        this.tellBusy();
-      });
-    this.simulation = simulation;
-    this.tellBusy();
+    update({ busy: this.waiting > 0 || this.simulation.running !== undefined });
   }
 }

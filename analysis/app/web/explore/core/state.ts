@@ -1,29 +1,36 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// All that the page shows, in one place. Parts draw it; session.ts and player.ts change most of it.
-import { playsRun, type Situation } from "../link/situation";
+// All that the page shows, in one place. Parts draw it; session.ts, simulation.ts and player.ts change most of it.
+import type { Task } from "../lessons/task";
+import { playsRun, type Route } from "./route";
+import type { Work } from "./work";
 import type { Places } from "../../shared/map/places";
 import type { Cluster } from "../../shared/run/cluster";
 import type { Operation, Run } from "../../shared/run/run";
-import type { Advice } from "../../shared/run/advice";
+import type { Advice, Placement } from "../../shared/run/advice";
 import type { Step } from "../../shared/story/step";
 
-interface State {
-  situation: Situation; // what people decided; it stands in the address
+export interface State {
+  key: string; // of the document; empty until one is open
+  work: Work;
+  route: Route;
   canUndo: boolean;
-  run?: Run; // what came of it
+  canRedo: boolean;
+  lab?: Task; // the route's
+  run?: Run & { scenario: string }; // of the cluster, or still of the one before it
   steps: Step[];
   places: Places; // of all nodes of that run
   draft?: Cluster; // while a node is dragged
-  advice?: Advice; // for the situation's table
+  placement?: Placement; // of the cluster, in Regions
+  unplaced?: string; // or why it has none
+  advice?: Advice; // for the placement's question
   confirming: boolean; // its simulation goes on
   now: number; // the moment on screen
   playing: boolean;
-  busy: boolean; // the run is not yet that of the situation
+  busy: boolean; // the run is not yet that of the cluster
   progress: string; // of a simulation that takes long
   trouble: string;
   operation?: Operation; // of the headline, if the reader chose one
   client?: string; // of the bars, likewise
-  mayChange?: string[]; // the settings in which the cluster may differ, while a lab is open that grades it
   size: number; // counts the changes of the page's size
 }
 
@@ -31,8 +38,11 @@ interface State {
 export type Shown = Readonly<State> & { run: Run };
 
 const current: State = {
-  situation: {},
+  key: "",
+  work: { scenario: "" },
+  route: { view: "cluster" },
   canUndo: false,
+  canRedo: false,
   steps: [],
   places: {},
   confirming: false,
@@ -72,15 +82,15 @@ export const watch = (of: () => unknown[], draw: () => void): void => {
 /** The same for parts that show a run. A new run and a new size count as changes. */
 export const watchRun = (of: (shown: Shown) => unknown[], draw: (shown: Shown) => void): void =>
   watch(
-    () => (state.run && playsRun(state.situation) ? [state.run, state.size, ...of(state as Shown)] : []),
-    () => state.run && playsRun(state.situation) && draw(state as Shown),
+    () => (state.run && playsRun(state.route) ? [state.run, state.size, ...of(state as Shown)] : []),
+    () => state.run && playsRun(state.route) && draw(state as Shown),
   );
 
 /** The same for parts that the view of sites does not have. */
 export const watchCluster = (of: (shown: Shown) => unknown[], draw: (shown: Shown) => void): void =>
   watchRun(
-    (shown) => (shown.situation.view === "sites" ? [] : [true, ...of(shown)]),
-    (shown) => shown.situation.view === "sites" || draw(shown),
+    (shown) => (shown.route.view === "sites" ? [] : [true, ...of(shown)]),
+    (shown) => shown.route.view === "sites" || draw(shown),
   );
 
 export const complain = (error: Error): void => {

@@ -3,7 +3,7 @@
 
 /** What emscripten makes of web-engine.cc. */
 interface Program {
-  ccall(name: "Answer", result: null, types: ["string", "string"], values: [string, string]): void;
+  ccall(name: "Answer" | "InstallLab", result: null, types: ["string", "string"], values: [string, string]): void;
 }
 type Made = (instance: WebAssembly.Instance, module: WebAssembly.Module) => void;
 declare const Engine: (options: {
@@ -11,22 +11,28 @@ declare const Engine: (options: {
   instantiateWasm: (imports: WebAssembly.Imports, made: Made) => object;
 }) => Promise<Program>;
 
+export interface Start {
+  module: WebAssembly.Module;
+  labs: Record<string, string>; // each one's lab.json, by name
+}
+
 interface Scope {
   postMessage(message: string): void;
-  onmessage: ((event: { data: WebAssembly.Module | [string, string] }) => void) | null;
+  onmessage: ((event: { data: Start | [string, string] }) => void) | null;
 }
 
 /**
- * Gets the compiled module first, then questions, one at a time: path and JSON. Sends lines as explorer.h has them, or
+ * Gets its `Start` first, then questions, one at a time: path and JSON. Sends lines as explorer.h has them, or
  * `died` with the reason. own-engine.ts makes a text of this function, so it names nothing from outside.
  */
 export const answerQuestions = (worker: Scope): void => {
   const LARGE = 500e6; // bytes; WebAssembly never gives memory back
-  let module: WebAssembly.Module;
+  let given: Start;
   let memory: WebAssembly.Memory | undefined;
   let program: Promise<Program>;
   const start = () => {
-    program = new Promise((resolve, reject) => {
+    const { module, labs } = given;
+    program = new Promise<Program>((resolve, reject) => {
       const instantiateWasm = (imports: WebAssembly.Imports, made: Made) => {
         WebAssembly.instantiate(module, imports)
           .then((instance) => {
@@ -37,12 +43,15 @@ export const answerQuestions = (worker: Scope): void => {
         return {};
       };
       Engine({ tell: (line) => worker.postMessage(line), instantiateWasm }).then(resolve, reject);
+    }).then((made) => {
+      for (const lab of Object.entries(labs)) made.ccall("InstallLab", null, ["string", "string"], lab);
+      return made;
     });
     program.catch(() => undefined); // whoever asks hears of it
   };
   worker.onmessage = async ({ data }) => {
-    if (data instanceof WebAssembly.Module) {
-      module = data;
+    if (!Array.isArray(data)) {
+      given = data;
       start();
       return;
     }

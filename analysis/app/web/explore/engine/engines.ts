@@ -17,7 +17,7 @@ interface Asking<Part> {
 }
 
 /** PageServer takes no larger question. Only logs and the results of a review need more than 1 MB. */
-const mostMegabytes = (what: string) => (["import", "review"].includes(what) ? 10 : 1);
+const mostMegabytes = (what: string) => (["import", "review"].includes(what) ? 24 : 1);
 
 const tabIsBack = async () => {
   while (document.hidden)
@@ -34,7 +34,7 @@ const askOf =
     const text = JSON.stringify({ ...question, live: true });
     if (new TextEncoder().encode(text).length > 1e6 * mostMegabytes(what))
       throw new Error(
-        `The input is larger than ${mostMegabytes(what)} MB, which is the web app's limit. Check that you chose the right file${what === "import" ? ", or use the command etcdlab import, which reads logs of any size" : ""}.`,
+        `The input is larger than ${mostMegabytes(what)} MB, which is the web app's limit. Check that you chose the right file.`,
       );
     const ask = async () => {
       const reasons: NoAnswer[] = [];

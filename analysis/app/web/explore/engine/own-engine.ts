@@ -3,11 +3,10 @@
 // that.
 import { fromBase64, through } from "../link/bytes";
 import { type Answer, type Engine, NoAnswer } from "./engine";
-import { answerQuestions } from "./engine-worker";
+import { answerQuestions, type Start } from "./engine-worker";
 
-interface Parts {
+interface Parts extends Start {
   code: string; // its address
-  module: WebAssembly.Module;
 }
 
 const WASM = "application/wasm";
@@ -52,7 +51,7 @@ const load = async (): Promise<Parts> => {
   const engine = element("engine-code") ?? file("engine.js").then((code) => code.text());
   const [module, text] = await Promise.all([WebAssembly.compileStreaming(wasm), engine]);
   const code = new Blob([text, `\n(${answerQuestions})(self);\n`], { type: "text/javascript" });
-  return { code: URL.createObjectURL(code), module };
+  return { code: URL.createObjectURL(code), module, labs: JSON.parse(element("labs") ?? "{}") };
 };
 
 const answerOf = (
@@ -84,7 +83,7 @@ export const ownEngine = (): Engine => {
   let parts: Promise<Parts> | undefined;
   const start = async (): Promise<Worker> => {
     parts ??= load();
-    const { code, module } = await parts.catch((error) => {
+    const { code, ...given } = await parts.catch((error) => {
       parts = undefined; // the next question tries again
       throw error instanceof NoAnswer
         ? error
@@ -93,7 +92,7 @@ export const ownEngine = (): Engine => {
           );
     });
     const worker = new Worker(code);
-    worker.postMessage(module);
+    worker.postMessage(given);
     return worker;
   };
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The catalogue: every lesson on its shelf, with the student's progress.
 import { html } from "../../shared/dom";
+import { inBrowser } from "../core/storage";
 import { type Course, type Entry, type Kind, type Listed, linkTo, listOf, progressOf } from "./course";
-import { canSave, load } from "./saved";
 
 interface Shelf {
   kind: Kind;
@@ -25,7 +25,7 @@ const upNext = (course: Course): (Entry & Listed) | undefined => {
   const all = SHELVES.flatMap(({ kind, done }) =>
     done ? listOf(course, kind).map((each) => ({ ...each, kind })) : [],
   );
-  const last = load<Entry>("last lesson");
+  const last = inBrowser.load<Entry>("last lesson");
   const from = all.findIndex(({ kind, name }) => kind === last?.kind && name === last.name);
   return [...all.slice(Math.max(0, from)), ...all].find((entry) => !progressOf(course, entry)?.done);
 };
@@ -81,7 +81,9 @@ export const catalogueView = (course: Course): Node[] => {
     view.scrollIntoView();
     view.querySelector("h2")?.focus();
   };
-  const saving = canSave() ? "Your progress is saved in this browser." : "This browser cannot save your progress.";
+  const saving = inBrowser.save("storage", true)
+    ? "Your progress is saved in this browser."
+    : "This browser cannot save your progress.";
   return [
     html(
       "div",

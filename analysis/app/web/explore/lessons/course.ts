@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The lessons of the course by kind, and the student's progress in them.
-import type { Situation } from "../link/situation";
+import type { Route } from "../core/route";
+import { inBrowser } from "../core/storage";
 import { minutesOf } from "./lecture";
 import { LECTURES } from "./lectures";
 import { LESSONS } from "./lessons";
-import { load, save } from "./saved";
 import { STORIES } from "./stories";
 import type { Task } from "./task";
 import type { Topic } from "./topics";
 
-/** The keys that name a lesson in a situation. A topic or a lecture also shows a story, so those come first. */
+/** The keys that name a lesson in a route. A topic or a lecture also shows a story, so those come first. */
 const KINDS = ["lesson", "topic", "lab", "lecture", "story"] as const;
 export type Kind = (typeof KINDS)[number];
 
@@ -41,9 +41,9 @@ export const listOf = ({ topics, labs, task }: Course, kind: Kind): Listed[] =>
     lecture: task ? [] : LECTURES.map((lecture) => ({ ...lecture, minutes: minutesOf(lecture.parts) })),
   })[kind];
 
-export const entryOf = (situation: Situation): Entry | undefined => {
-  const kind = situation.view === "learn" ? undefined : KINDS.find((each) => situation[each]);
-  return kind && { kind, name: String(situation[kind]) };
+export const entryOf = (route: Route): Entry | undefined => {
+  const kind = route.view === "learn" ? undefined : KINDS.find((each) => route[each]);
+  return kind && { kind, name: String(route[kind]) };
 };
 
 export const linkTo = ({ kind, name }: Entry): string => `#${kind}=${encodeURIComponent(name)}`;
@@ -60,8 +60,8 @@ export const keyOf = ({ task }: Course, { kind, name }: Entry): string =>
     : `${kind} ${name}`;
 
 /** @returns nothing for a lesson that has not been started */
-export const progressOf = (course: Course, entry: Entry): Progress | undefined => load(keyOf(course, entry));
+export const progressOf = (course: Course, entry: Entry): Progress | undefined => inBrowser.load(keyOf(course, entry));
 
 export const saveProgress = (course: Course, entry: Entry, progress: Progress): void => {
-  save(keyOf(course, entry), progress);
+  inBrowser.save(keyOf(course, entry), progress);
 };

@@ -38,11 +38,19 @@ const hintsOf = ([hint, ...later]: string[], label = "Show a hint"): HTMLElement
   hint !== undefined &&
   html("details", {}, html("summary", {}, label), paragraph(hint), hintsOf(later, "Another hint"));
 
+/** The answers stay, and Undo brings the cluster back. */
+export const startOver = (session: Session, { scenario }: Task): Promise<boolean> =>
+  session.edit(() => ({ scenario }), { view: "cluster", at: 0 });
+
 const saveSubmission = async (session: Session, sheet: Worksheet) => {
   const { name, hand_in, may_change, scenario: given } = sheet.task;
-  const { scenario } = state.situation;
+  await session.settled();
+  const { scenario } = state.work;
+  const open = Object.values(sheet.answers()).filter((answer) => answer === null).length;
+  if (open > 0 && !confirm(`You have not answered ${open} of ${sheet.questions.length} questions. Save it anyway?`))
+    return;
   if (may_change.length > 0) {
-    const { forbidden } = await session.ask<{ forbidden: string[] }>("rules", { given, may_change });
+    const { forbidden } = await session.simulation.ask<{ forbidden: string[] }>("rules", { given, may_change });
     const warning = `Your cluster will earn no points, because this lab does not allow that ${list(forbidden.slice(0, 3))}. Save it anyway?`;
     if (forbidden.length > 0 && !confirm(warning.replaceAll("`", ""))) return;
   }
@@ -65,7 +73,7 @@ export const labView = (session: Session, course: Course, sheet: Worksheet): Nod
       "div",
       { id: "rules" },
       html("small", {}, ...inline(rules(sheet.task)), " Start over restores the given cluster and keeps your answers."),
-      button("again", "framed", "Start over", () => session.open({ lab: name })),
+      button("again", "framed", "Start over", () => startOver(session, sheet.task)),
     ),
     html(
       "div",
@@ -82,6 +90,10 @@ export const labView = (session: Session, course: Course, sheet: Worksheet): Nod
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     if (marked) sheet.check().catch(complain);
+  });
+  // The bar with the points must not hide a field.
+  form.addEventListener("focusin", ({ target }) => {
+    if ((target as Element).matches("textarea")) (target as Element).scrollIntoView({ block: "nearest" });
   });
   return [
     html(

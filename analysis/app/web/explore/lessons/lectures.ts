@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Plans for lectures of ninety minutes. The numbers in their notes are those that the demos show.
-import type { Situation } from "../link/situation";
+import type { Link } from "../link/link";
 
 export interface Part {
   minutes: number;
   title: string;
-  shows: Situation;
+  shows: Link;
   notes: string[]; // for the speaker
 }
 
@@ -15,7 +15,7 @@ export interface Lecture {
   parts: Part[];
 }
 
-const part = (minutes: number, title: string, shows: Situation, ...notes: string[]): Part => ({
+const part = (minutes: number, title: string, shows: Link, ...notes: string[]): Part => ({
   minutes,
   title,
   shows,
@@ -109,7 +109,7 @@ export const LECTURES: Lecture[] = [
       part(
         12,
         "Two data centres are not enough",
-        { table: "two-sites", lost: "dc1", view: "messages", at: BEFORE_POWER_CUT },
+        { table: "two-sites", lost: "dc1", view: "cluster", at: BEFORE_POWER_CUT },
         "**Ask** where the third member should go if there are only two sites.",
         "**Step** to the power cut at the site with two members. The third member keeps running, but no write succeeds.",
         "**Ask** whether two members at each site would help. They would not: the quorum is then three, so losing either site stops writes.",
@@ -117,7 +117,7 @@ export const LECTURES: Lecture[] = [
       part(
         13,
         "A distant witness",
-        { table: "witness", lost: "dc1", view: "messages", at: BEFORE_POWER_CUT },
+        { table: "witness", lost: "dc1", view: "cluster", at: BEFORE_POWER_CUT },
         "**Show** that a write spends only 3 ms on the network while the leader is in dc1, because the members in the two data centres form a quorum. The rest is an fsync and CPU time.",
         "**Explain** that etcd has no special witness role. The witness is a full member and can be elected like the other two. As the leader, it raises the network delay to 81 ms, and you should expect that after about one election in three.",
         "**Step** to the power cut. Writes resume after an election, and each one now waits for the witness. In this run the witness wins the election, and a write spends 84 ms on the network.",
@@ -126,7 +126,7 @@ export const LECTURES: Lecture[] = [
       part(
         15,
         "Three regions",
-        { table: "three-regions", lost: "us-east", view: "messages", at: BEFORE_POWER_CUT },
+        { table: "three-regions", lost: "us-east", view: "cluster", at: BEFORE_POWER_CUT },
         "**Show** the write latency through each member, and ask which region should have the leader.",
         "**Step** to the loss of the leader's region. Show the failover time, and the write latency afterwards.",
         "**Explain** that etcd does not move leadership back when the region recovers. An operator has to run `etcdctl move-leader`.",

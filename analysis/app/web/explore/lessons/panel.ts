@@ -3,11 +3,10 @@
 // challenges and stories inside the cluster view.
 import { find, html } from "../../shared/dom";
 import { latest } from "../../shared/run/members";
-import type { Player } from "../core/player";
 import type { Session } from "../core/session";
-import { complain, state, update, watch, watchRun } from "../core/state";
-import type { Ask } from "../engine/engines";
-import { fromLink, type Situation } from "../link/situation";
+import { complain, state, watch, watchRun } from "../core/state";
+import { inBrowser, onSavedElsewhere } from "../core/storage";
+import { fromLink } from "../link/link";
 import { catalogueView } from "./catalogue";
 import { challengeView, showVerdict } from "./challenge";
 import { type Course, type Entry, entryOf, linkTo, progressOf, saveProgress } from "./course";
@@ -17,13 +16,10 @@ import { lectureView } from "./lecture";
 import { LECTURES } from "./lectures";
 import { LESSONS } from "./lessons";
 import { paragraph } from "./prose";
-import { save } from "./saved";
 import { STORIES } from "./stories";
 import type { Task } from "./task";
 import { topicView } from "./topics";
-import { savedScenario, Worksheet } from "./worksheet";
-
-export type { Course };
+import { Worksheet } from "./worksheet";
 
 const named = <T extends { name: string }>(all: T[], name?: string) => all.find((each) => each.name === name);
 
@@ -42,7 +38,6 @@ class Lessons {
   private readonly catalogue = find("catalogue");
   private readonly reading = find("reading");
   private readonly inCluster = find("lessons");
-  private readonly labs = new Map<string, Situation>(); // as the student left them
   private entry?: Entry; // the open lesson
   private lab?: string; // the open lab, or the one that was left for a topic
   private sheet?: Worksheet;
@@ -50,35 +45,25 @@ class Lessons {
 
   constructor(
     private readonly session: Session,
-    private readonly player: Player,
-    private readonly ask: Ask,
     private readonly course: Course,
   ) {
     for (const place of [this.catalogue, this.reading, this.inCluster])
       place.addEventListener("click", (event) => this.follow(event).catch(complain));
     watch(
       () => {
-        const [{ view, part }, entry] = [state.situation, entryOf(state.situation)];
-        return [view === "learn", entry?.kind, entry?.name, part];
+        const [{ view, part }, entry] = [state.route, entryOf(state.route)];
+        return [Boolean(state.key), view === "learn", entry?.kind, entry?.name, part];
       },
       () => this.show(),
     );
     watch(
-      () => [state.situation],
-      () => state.situation.lab && this.labs.set(state.situation.lab, state.situation),
+      () => [state.work.scenario],
+      () => this.sheet?.show(),
     );
-    watch(
-      () => [state.situation.scenario],
-      () => this.sheet?.clusterChanged(),
-    );
-    // A link without a time gets its lesson's start time only when it is completed.
-    watch(
-      () => [state.situation.at, this.entry],
-      () => this.entry && state.situation.at && update({ now: state.situation.at }),
-    );
+    onSavedElsewhere(() => this.sheet?.show());
     watchRun(
       ({ run, steps, now, busy }) => [latest(steps, now), latest(run.phases, now), busy],
-      ({ run, steps, now, busy, situation: { story, lesson } }) => {
+      ({ run, steps, now, busy, route: { story, lesson } }) => {
         if (busy) return;
         if (story && latest(steps, now) === steps.at(-1)) this.finish({ kind: "story", name: story });
         const challenge = named(LESSONS, lesson);
@@ -90,19 +75,12 @@ class Lessons {
     );
   }
 
-  /** Opens a link to a lesson and starts to play it. A lab continues with the cluster that it was left or last checked with. */
   private async follow(event: MouseEvent) {
     const link = (event.target as Element).closest<HTMLAnchorElement>('a[href^="#"]:not([target])');
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    const situation = await fromLink(link.hash.slice(1));
     this.followed = true;
-    if (situation.lecture) update({ playing: false });
-    const { lab } = situation;
-    await this.session.open(
-      lab ? (this.labs.get(lab) ?? { scenario: savedScenario(this.course, lab), ...situation }) : situation,
-    );
-    if (!situation.lecture && state.situation.view !== "sites") this.player.goOn();
+    await this.session.open(await fromLink(link.hash.slice(1)));
   }
 
   private finish(entry: Entry) {
@@ -110,18 +88,17 @@ class Lessons {
   }
 
   private show() {
-    const [before, entry, followed] = [this.entry, entryOf(state.situation), this.followed];
+    const [before, entry, followed] = [this.entry, entryOf(state.route), this.followed];
     const isReading = entry !== undefined && entry.kind !== "story" && entry.kind !== "lesson";
     [this.entry, this.sheet, this.followed] = [entry, undefined, false];
     if (entry?.kind !== "topic") this.lab = entry?.kind === "lab" ? entry.name : undefined;
-    update({ mayChange: undefined });
     document.documentElement.classList.toggle("reading", isReading);
     for (const place of [this.catalogue, this.reading, this.inCluster]) place.replaceChildren();
     this.inCluster.dataset.kind = entry?.kind ?? "";
     if (followed) scrollTo(0, 0);
 
-    if (entry) this.open(entry, isReading ? this.reading : this.inCluster, followed).catch(complain);
-    else if (state.situation.view !== "learn") this.inCluster.append(invitation());
+    if (entry) this.open(entry, isReading ? this.reading : this.inCluster, followed);
+    else if (state.route.view !== "learn") this.inCluster.append(invitation());
     else {
       this.catalogue.append(...catalogueView(this.course));
       const left = before && this.catalogue.querySelector<HTMLElement>(`.shelf [href="${CSS.escape(linkTo(before))}"]`);
@@ -129,23 +106,20 @@ class Lessons {
     }
   }
 
-  private async open(entry: Entry, place: HTMLElement, focus: boolean) {
-    if (entry.kind === "lab") await this.openLab(entry);
+  private open(entry: Entry, place: HTMLElement, focus: boolean) {
+    if (entry.kind === "lab" && state.lab) this.openLab(entry, state.lab);
     else place.append(...this.viewOf(entry));
     place.scrollTop = 0;
-    const part = state.situation.part ? place.querySelector("[aria-current]") : undefined;
+    const part = state.route.part ? place.querySelector("[aria-current]") : undefined;
     part?.scrollIntoView({ block: "nearest" });
     if (focus) (part ?? place).querySelector<HTMLElement>("h2, h3 a")?.focus({ preventScroll: true });
   }
 
-  private async openLab(entry: Entry) {
+  private openLab(entry: Entry, task: Task) {
     const { course, session } = this;
-    const task = course.task?.name === entry.name ? course.task : await this.ask<Task>("lab", { lab: entry.name });
-    if (entry !== this.entry) return;
-    if (task !== course.task) save("last lesson", { ...entry, name: task.name }); // a link may give only its number
+    if (task !== course.task) inBrowser.save("last lesson", entry);
     this.sheet = new Worksheet(session, course, task);
     this.reading.append(...labView(session, course, this.sheet));
-    update({ mayChange: task.may_change.length > 0 ? task.may_change : undefined });
   }
 
   private viewOf(entry: Entry): Node[] {
@@ -156,7 +130,7 @@ class Lessons {
     const [challenge, lecture] = [pick("lesson", LESSONS), pick("lecture", LECTURES)];
     const title = (story ?? topic ?? challenge ?? lecture)?.title;
     if (!title) return [];
-    if (!lecture) save("last lesson", entry);
+    if (!lecture) inBrowser.save("last lesson", entry);
     if (topic || !progressOf(course, entry)) saveProgress(course, entry, { done: Boolean(topic) });
     return [
       html(
@@ -166,13 +140,13 @@ class Lessons {
         story && paragraph(story.intro),
         ...(topic ? topicView(topic) : []),
         ...(challenge ? challengeView(challenge, () => this.finish(entry)) : []),
-        ...(lecture ? lectureView(lecture, state.situation.part) : []),
+        ...(lecture ? lectureView(lecture, state.route.part) : []),
         !lecture && nextLink(course, entry),
       ),
     ];
   }
 }
 
-export const showLessons = (session: Session, player: Player, ask: Ask, course: Course): void => {
-  new Lessons(session, player, ask, course);
+export const showLessons = (session: Session, course: Course): void => {
+  new Lessons(session, course);
 };

@@ -2,7 +2,6 @@
 // The first screen of a class page: a student enters their name or ID, and gets their variant of the lab.
 import { html, write } from "../../shared/dom";
 import type { Ask } from "../engine/engines";
-import { load, save } from "./saved";
 import type { Task } from "./task";
 
 const UNKNOWN =
@@ -12,17 +11,12 @@ const taskOf = async (ask: Ask, task: Task, student: string): Promise<Task> => {
   const { keys } = await ask<{ keys: string[] }>("student", { student });
   const own = task.variants?.find((variant) => variant.keys.some((key) => keys.includes(key)));
   if (!own?.hand_in) throw new Error(UNKNOWN);
-  // The address has the cluster of whoever worked here before.
-  const { variant } = own.hand_in;
-  if ((load("variant") ?? variant) !== variant) history.replaceState(null, "", location.href.split("#")[0]);
-  save("variant", variant);
-  save("student", student);
   return { ...task, ...own, hand_in: { ...own.hand_in, student } };
 };
 
 export const signIn = (ask: Ask, task: Task): Promise<Task> =>
   new Promise((resolve) => {
-    const field = html("input", { required: true, dir: "auto", value: load<string>("student") });
+    const field = html("input", { required: true, dir: "auto" });
     const status = html("p", { role: "status" });
     const form = html(
       "form",
@@ -47,6 +41,8 @@ export const signIn = (ask: Ask, task: Task): Promise<Task> =>
         write(status, (error as Error).message);
       }
     });
+    // Back must not bring a signed-in page out of the browser's cache, because the computer may be shared.
+    addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
     document.body.prepend(screen);
     field.focus();
   });

@@ -102,7 +102,8 @@ export const STORIES: Story[] = [
   {
     name: "proxy",
     title: "A proxy follows the leader",
-    intro: "A proxy sends every request to the leader. When the leader crashes, the proxy has to find the new one.",
+    intro:
+      "A proxy sends every request to the leader. It keeps asking each member for its status, which is how it finds the new leader after a crash.",
     at: 2500,
     changes: [
       { do: "proxy", where: "apart", round_trips: { api: "20ms", e1: "230ms", e2: "60ms", e3: "90ms" } },

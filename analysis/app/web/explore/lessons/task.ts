@@ -15,7 +15,8 @@ export interface Task {
   questions: Question[];
   checks: Check[];
   may_change: string[];
-  scenario?: string; // the given one
+  may_try: string[];
+  scenario: string; // the given one
   // if `etcdlab lab start --page` made this file
   hand_in?: { student: string; exam: boolean; seal: string; release: string; variant?: string };
   marked?: boolean; // false: only the teacher can grade it

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A topic: a short text next to the story that it explains. The texts are in scenarios/labs/topics.json.
 import { html } from "../../shared/dom";
-import type { Situation } from "../link/situation";
+import type { Link } from "../link/link";
 import { paragraph } from "./prose";
 
 export interface Topic {
   name: string; // used in links
   title: string;
-  shows: Situation;
+  shows: Link;
   text: string[];
   sources: Record<string, string>; // URLs, by title
 }

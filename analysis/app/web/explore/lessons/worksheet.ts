@@ -4,18 +4,19 @@ import { html, set, write } from "../../shared/dom";
 import { sum } from "../../shared/run/run";
 import type { Session } from "../core/session";
 import { state } from "../core/state";
+import { inBrowser } from "../core/storage";
 import { type Course, type Entry, keyOf, progressOf, saveProgress } from "./course";
 import { checkRow, type Grade, questionRow, type Result, type Row, resultOf } from "./grades";
-import { load, save } from "./saved";
 import type { Task } from "./task";
 
-interface Work {
-  edition: string; // the lab that this is the work on
+/** Each change starts from what is saved, so two browser tabs keep each other's answers. */
+interface Sheet {
+  edition: string; // the lab that the results are of
   answers: Record<string, string>; // by the key of a row, as the next two
   results: Record<string, Result | undefined>;
   hinted: Record<string, boolean>;
   scenario?: string; // the one that the checks were graded on
-  latest?: string; // the cluster of an assigned lab, which is work to submit even if it is never checked
+  latest?: string; // up to 0.7.0: the cluster of an assigned lab
 }
 
 const answerOf = (typed: string) =>
@@ -23,10 +24,9 @@ const answerOf = (typed: string) =>
 
 const storageKey = (course: Course, name: string) => `${keyOf(course, { kind: "lab", name })} work`;
 
-/** The cluster with which a lab continues. */
-export const savedScenario = (course: Course, lab: string): string | undefined => {
-  const work = load<Work>(storageKey(course, lab));
-  return work?.latest ?? work?.scenario;
+export const checkedScenario = (course: Course, lab: string): string | undefined => {
+  const sheet = inBrowser.load<Sheet>(storageKey(course, lab));
+  return sheet?.latest ?? sheet?.scenario;
 };
 
 export class Worksheet {
@@ -34,7 +34,7 @@ export class Worksheet {
   readonly checks: Row[];
   readonly total = html("p", { id: "total", role: "status" });
   private readonly entry: Entry;
-  private readonly work: Work;
+  private readonly edition: string;
   private checking = false;
 
   constructor(
@@ -43,78 +43,87 @@ export class Worksheet {
     readonly task: Task,
   ) {
     this.entry = { kind: "lab", name: task.name };
-    const edition = JSON.stringify([task.text, task.questions, task.checks, task.scenario]);
-    const saved = load<Work>(storageKey(course, task.name));
-    this.work = saved?.edition === edition ? saved : { edition, answers: {}, results: {}, hinted: {} };
-    if (this.work !== saved) saveProgress(course, this.entry, { done: false });
+    this.edition = JSON.stringify([task.text, task.questions, task.checks, task.scenario]);
+    if (!progressOf(course, this.entry)) saveProgress(course, this.entry, { done: false });
     this.questions = task.questions.map(questionRow);
     this.checks = task.checks.map(checkRow);
     for (const { key, field } of this.questions) {
-      if (!field) continue;
-      field.value = this.work.answers[key] ?? "";
-      const edit = () => this.edit(key, field.value);
-      set(field, { input: edit, change: edit });
+      const edit = () => field && this.edit(key, field.value);
+      if (field) set(field, { input: edit, change: edit });
     }
-    this.clusterChanged();
+    this.show();
   }
 
   answers(): Record<string, string | number | null> {
-    return Object.fromEntries(this.questions.map(({ key }) => [key, answerOf(this.work.answers[key] ?? "")]));
-  }
-
-  /** The grades of the checks hold only for the cluster that they were given for. */
-  clusterChanged(): void {
-    if (this.task.hand_in && state.situation.lab === this.task.name) this.work.latest = state.situation.scenario;
-    if (this.work.scenario !== state.situation.scenario)
-      for (const { key } of this.checks) this.work.results[key] = undefined;
-    this.show();
+    const { answers } = this.read();
+    return Object.fromEntries(this.questions.map(({ key }) => [key, answerOf(answers[key] ?? "")]));
   }
 
   async check(): Promise<void> {
     if (this.checking) return;
-    const [{ work }, typed, { scenario }] = [this, { ...this.work.answers }, state.situation];
     this.checking = true;
     this.show();
     try {
-      const { lines } = await this.session.ask<{ lines: Grade[] }>("check", {
+      await this.session.settled();
+      const [typed, { scenario }] = [this.read().answers, state.work];
+      const { lines } = await this.session.simulation.ask<{ lines: Grade[] }>("check", {
         lab: this.task.name,
         student: this.task.hand_in?.variant ?? this.task.hand_in?.student,
         answers: this.answers(),
       });
+      const sheet = this.read();
       const take = (key: string, grades: Grade[]) => {
-        work.results[key] = resultOf(grades, work.hinted[key]);
-        work.hinted[key] ||= grades.some(({ hint }) => hint);
+        sheet.results[key] = resultOf(grades, sheet.hinted[key]);
+        sheet.hinted[key] ||= grades.some(({ hint }) => hint);
       };
       const gradesOf = (key: string) => lines.filter(({ answer }) => answer === key);
       for (const { key, points } of this.questions)
-        if (points > 0 && typed[key] === work.answers[key]) take(key, gradesOf(key));
+        if (points > 0 && typed[key] === sheet.answers[key]) take(key, gradesOf(key));
       for (const [i, { key }] of this.checks.entries()) take(key, [gradesOf("")[i]]);
-      work.scenario = scenario;
+      this.save({ ...sheet, scenario });
       this.saveScore(sum(lines.map(({ points }) => points)), sum(lines.map(({ of }) => of)));
     } finally {
       this.checking = false;
-      this.clusterChanged();
+      this.show();
     }
   }
 
+  /** The grades of the checks hold only for the cluster that they were given for. */
+  show(): void {
+    const { answers, results, scenario } = this.read();
+    for (const { key, field } of this.questions)
+      if (field && field.value !== (answers[key] ?? "")) field.value = answers[key] ?? "";
+    const rows = [...this.questions, ...this.checks];
+    const shown = rows.map((row) =>
+      this.checks.includes(row) && scenario !== state.work.scenario ? undefined : results[row.key],
+    );
+    for (const [i, row] of rows.entries()) row.show(shown[i]);
+    const earned = shown.some(Boolean) ? `${sum(shown.map((result) => result?.points ?? 0))} of ` : "";
+    write(this.total, this.checking ? "Checking…" : `${earned}${sum(rows.map(({ points }) => points))} points`);
+  }
+
+  /** Answers to another edition of the lab are kept, but have to be checked again. */
+  private read(): Sheet {
+    const saved = inBrowser.load<Sheet>(storageKey(this.course, this.task.name));
+    if (saved?.edition === this.edition) return saved;
+    return { answers: {}, ...saved, edition: this.edition, results: {}, hinted: {} };
+  }
+
+  private save(sheet: Sheet) {
+    inBrowser.save(storageKey(this.course, this.task.name), sheet);
+  }
+
   private edit(key: string, typed: string) {
-    if (typed === this.work.answers[key]) return;
-    this.work.answers[key] = typed;
-    this.work.results[key] = undefined;
+    const sheet = this.read();
+    if (typed === sheet.answers[key]) return;
+    sheet.answers[key] = typed;
+    sheet.results[key] = undefined;
+    this.save(sheet);
     this.show();
   }
 
   private saveScore(points: number, of: number) {
     if (points >= (progressOf(this.course, this.entry)?.score?.points ?? 0))
       saveProgress(this.course, this.entry, { done: points === of, score: { points, of } });
-  }
-
-  private show() {
-    save(storageKey(this.course, this.task.name), this.work);
-    const rows = [...this.questions, ...this.checks];
-    const results = rows.map(({ key }) => this.work.results[key]);
-    for (const [i, row] of rows.entries()) row.show(results[i]);
-    const earned = results.some(Boolean) ? `${sum(results.map((result) => result?.points ?? 0))} of ` : "";
-    write(this.total, this.checking ? "Checking…" : `${earned}${sum(rows.map(({ points }) => points))} points`);
   }
 }

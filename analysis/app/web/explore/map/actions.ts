@@ -5,6 +5,7 @@ import { type Effect, has } from "../../shared/run/history";
 import { leaderOf, momentOf } from "../../shared/run/members";
 import type { Run } from "../../shared/run/run";
 import { clientsOf } from "../../shared/story/words";
+import { isOffered } from "../lessons/labs";
 import { tripsOfNew, type Places } from "../../shared/map/places";
 
 export type Action = [says: string, means: string, ...changes: Change[]];
@@ -95,7 +96,24 @@ const ofApiServer = (cluster: Cluster, places: Places, site?: string): (Action |
   ];
 };
 
-/** @param mayChange the settings that an open lab allows to differ */
+/** The setting that a change of a node's menu makes, as labs name it. */
+const settingOf = (change: Change, isMember: boolean): string => {
+  switch (change.do) {
+    case "set":
+      return change.path;
+    case "proxy":
+      return change.where === "apart" ? "links" : "proxy";
+    case "load":
+      return "workload";
+    case "add-api-server":
+    case "remove":
+      return isMember && change.do === "remove" ? "topology.members" : "topology.api_servers";
+    default:
+      return `faults.${change.do}`;
+  }
+};
+
+/** @param mayChange the settings that an open lab grades */
 export const actionsFor = (
   run: Run,
   { name, member, api, workers, site }: ClusterNode,
@@ -113,5 +131,7 @@ export const actionsFor = (
     ...(member ? ofMember(run, name, now, mayChange.includes("leader")) : []),
     ...(api ? ofApiServer(cluster, places, site) : []),
     !needed && remove,
-  ].filter((action) => action !== false);
+  ]
+    .filter((action) => action !== false)
+    .filter(([, , change]) => isOffered(settingOf(change, member)));
 };

@@ -7,6 +7,7 @@ import type { Change, Cluster, ClusterNode, Link } from "../../shared/run/cluste
 import { bySite, siteOfNode } from "../../shared/run/sites";
 import type { Session } from "../core/session";
 import { type Shown, state, update, watchCluster } from "../core/state";
+import { isOffered } from "../lessons/labs";
 import { capital, clientName, seconds } from "../../shared/story/words";
 import { type Action, actionsFor, hasRoomForMember, waysToAddMember } from "./actions";
 import { Drawing, FEW_NODES } from "../../shared/map/drawing";
@@ -72,17 +73,19 @@ export class ClusterMap {
 
   private build(cluster: Cluster) {
     const hasSites = Boolean(bySite(cluster));
-    const shape = JSON.stringify([hasSites, cluster.nodes, cluster.links.map(({ ends }) => ends)]);
+    const shape = JSON.stringify([state.lab?.name, hasSites, cluster.nodes, cluster.links.map(({ ends }) => ends)]);
     if (shape === this.shape) return;
     this.shape = shape;
     this.menu.close();
     document.body.classList.toggle("many", cluster.nodes.length > FEW_NODES);
-    find("add").hidden = !hasRoomForMember(cluster);
+    find("add").hidden = !hasRoomForMember(cluster) || !isOffered("topology.members");
+    find("hint").hidden = !isOffered("faults.crash");
     this.drawing.links = cluster.links.map((link) => {
       const ends: Link["ends"] = hasSites
         ? [siteOfNode(cluster, link.ends[0]), siteOfNode(cluster, link.ends[1])]
         : link.ends;
-      return linkView(link, (rtt) => this.change([{ do: "round-trip", ends, rtt }]), ends);
+      const typed = (rtt: string) => this.change([{ do: "round-trip", ends, rtt }]);
+      return linkView(link, isOffered(`links.${ends.join("-")}.rtt`) ? typed : undefined, ends);
     });
     this.drawing.nodes = new Map(
       cluster.nodes.map((node) => {
@@ -114,18 +117,19 @@ export class ClusterMap {
   }
 
   private openMenu(node: ClusterNode, element: HTMLElement) {
-    const { run, now, places, mayChange } = state as Shown;
+    const { run, now, places, lab } = state as Shown;
     this.player.play(false);
     const title = node.member
       ? `${node.name} at ${seconds(now, 2)}`
       : node.api
         ? capital(clientName(run.cluster, node.name))
         : node.name;
-    const actions = actionsFor(run, node, now, places, mayChange);
+    const actions = actionsFor(run, node, now, places, lab?.may_change);
     this.menu.open(
       element,
       title,
       actions.map((action) => [action[0], action[1], () => this.act(action)]),
+      actions.length === 0 ? "This lab allows no change to this node." : undefined,
     );
     for (const [, , ...changes] of actions.slice(0, 1)) this.session.prepare(changes);
   }
@@ -136,10 +140,10 @@ export class ClusterMap {
       const places = { ...before, [name]: this.drawing.sheet.toPlace({ x: x + dx, y: y + dy }) };
       const changes = tripsAfterMove(draft ?? run.cluster, before, places, name);
       update({ places });
-      // In a site, a node has the RTTs of the site wherever it is drawn.
-      if (bySite(run.cluster)) dropped && this.session.note({ places });
+      // In a site, a node has the RTTs of the site wherever it is drawn. A lab may not let RTTs change.
+      if (bySite(run.cluster) || !isOffered("links")) dropped && this.session.note((work) => ({ ...work, places }));
       else if (dropped) this.change(changes);
-      else this.session.draft(changes);
+      else this.session.simulation.draft(changes);
     };
   }
 }

@@ -20,7 +20,7 @@ export class Menu {
     });
   }
 
-  open(owner: HTMLElement, title: string, items: Item[]): void {
+  open(owner: HTMLElement, title: string, items: Item[], remark?: string): void {
     const { element } = this;
     this.owner = owner;
     const buttons = items.map(([says, means, act]) =>
@@ -37,7 +37,7 @@ export class Menu {
         html("small", {}, means),
       ),
     );
-    element.replaceChildren(html("h2", { id: "menu-title" }, title), ...buttons);
+    element.replaceChildren(html("h2", { id: "menu-title" }, title), ...buttons, remark ? html("p", {}, remark) : "");
     element.hidden = false;
     const { left, right, top } = owner.getBoundingClientRect();
     element.style.setProperty(

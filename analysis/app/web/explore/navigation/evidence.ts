@@ -1,32 +1,26 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Import: logs, metrics and the output of tools from a real cluster become a verdict and a scenario.
 import { find, html, press, set, write, writeMessage } from "../../shared/dom";
-import { onPicked, textOf } from "../../shared/files";
-import type { Player } from "../core/player";
+import { onPicked } from "../../shared/files";
 import type { Session } from "../core/session";
 import type { Ask } from "../engine/engines";
-
-interface Input {
-  name?: string;
-  text: string;
-}
+import { type Input, inputsOf, type Reader } from "./pasted";
 
 interface Imported {
   headline: string;
   results: string[]; // paragraphs, of which some may be empty
   details: string; // laid out in columns
   scenario: string;
+  of_other_clusters: number; // so many of the first inputs are left out
 }
 
-/** Text that is pasted or dropped outside the dialog is taken for a table of RTTs unless it matches this. */
-const EVIDENCE =
-  /etcd_[a-z]+_|"msg":|[IWE] \| |at term \d|sync percentiles|"fio version"|RAFT TERM|, started, |writes\/s|Loss%|election.timeout/i;
+const MAX_MEGABYTES = 10;
 
-/** @returns a function that takes dropped files if they are evidence, and says whether they were */
-export const showEvidence = (ask: Ask, session: Session, player: Player): ((files: File[]) => Promise<boolean>) => {
+export const showEvidence = (ask: Ask, session: Session): Reader => {
   const dialog = find<HTMLDialogElement>("evidence");
   const [text, seconds] = [find<HTMLTextAreaElement>("evidence-text"), find<HTMLInputElement>("evidence-seconds")];
   let files: Input[] = [];
+  let textAt = 0; // its place among the files, in the order in which they came
   let scenario: string | undefined;
   let latest = 0;
   let reading = Promise.resolve();
@@ -43,13 +37,27 @@ export const showEvidence = (ask: Ask, session: Session, player: Player): ((file
   };
   const analyze = async (turn: number) => {
     if (turn !== latest) return;
-    const inputs = [...files, ...(text.value.trim() ? [{ text: text.value }] : [])];
+    const inputs = [
+      ...files.slice(0, textAt),
+      ...(text.value.trim() ? [{ text: text.value }] : []),
+      ...files.slice(textAt),
+    ];
     write(find("evidence-names"), files.map(({ name }) => name).join(", "));
     try {
       const period = Number(seconds.value.replace(",", "."));
       if (!(period >= 0)) throw new Error(`Expected a number of seconds, found "${seconds.value}".`);
+      if (new Blob(inputs.map((input) => input.text)).size > 1e6 * MAX_MEGABYTES)
+        throw new Error(
+          `The input is larger than ${MAX_MEGABYTES} MB, which is the web app's limit. The program etcdlab imports logs of any size.`,
+        );
       const imported = inputs.length > 0 ? await ask<Imported>("import", { inputs, seconds: period }) : undefined;
-      if (turn === latest) show(imported);
+      if (turn !== latest) return;
+      show(imported);
+      const others = inputs.slice(0, imported?.of_other_clusters).map(({ name }: Input) => name ?? "the pasted text");
+      if (others.length > 0)
+        find("findings").prepend(
+          html("p", { class: "bad" }, `Left out as evidence of another cluster: ${others.join(", ")}.`),
+        );
     } catch (error) {
       if (turn === latest) show(undefined, (error as Error).message);
     }
@@ -66,37 +74,35 @@ export const showEvidence = (ask: Ask, session: Session, player: Player): ((file
     if (!dialog.open) dialog.showModal();
     return read();
   };
-  const add = async (added: File[]) => {
-    files.push(...(await Promise.all(added.map(async (file) => ({ name: file.name, text: await textOf(file) })))));
-    await open();
+  const clear = () => {
+    [files, textAt, text.value, seconds.value] = [[], 0, "", ""];
+  };
+  /** What is pasted or dropped while the dialog is closed begins another import. */
+  const take = (inputs: Input[]) => {
+    if (!dialog.open) clear();
+    for (const input of inputs) {
+      if (input.name) files.push(input);
+      else [text.value, textAt] = [`${text.value}${text.value && "\n"}${input.text}`, files.length];
+    }
+    open();
   };
 
   press("to-evidence", open);
-  onPicked("pick-evidence", "evidence-files", add);
-  for (const field of [text, seconds]) field.addEventListener("input", read);
+  onPicked("pick-evidence", "evidence-files", async (picked) => take(await inputsOf(picked)));
+  text.addEventListener("input", () => {
+    textAt = files.length;
+    read();
+  });
+  seconds.addEventListener("input", read);
   press("clear-evidence", () => {
-    [files, text.value, seconds.value] = [[], "", ""];
+    clear();
     read();
   });
   press("leave-evidence", () => dialog.close());
-  press("open-cluster", async () => {
+  press("open-cluster", () => {
     if (scenario === undefined) return;
     dialog.close();
-    await session.open({ view: "messages", scenario });
-    player.goOn();
+    session.open({ scenario });
   });
-  // This comes first. What it leaves alone goes to the table of RTTs (own-table.ts).
-  document.addEventListener("paste", (event) => {
-    const pasted = event.clipboardData?.getData("text") ?? "";
-    const isInField = document.activeElement?.matches("input:not([type=range]), textarea");
-    if (isInField || !(dialog.open || EVIDENCE.test(pasted))) return;
-    event.preventDefault();
-    text.value += `${text.value && "\n"}${pasted}`;
-    open();
-  });
-  return async (added) => {
-    const isEvidence = dialog.open || added.length > 1 || EVIDENCE.test(await textOf(added[0].slice(0, 1e5)));
-    if (isEvidence) await add(added);
-    return isEvidence;
-  };
+  return { dialog, take };
 };

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The built-in examples: comparisons, and the scenarios of `etcdlab run NAME`.
 import { builtInPair, SHORT_RUN, THESIS_PAIR } from "../compare/pair/pairs";
-import type { Pair, Situation } from "../link/situation";
+import type { Pair } from "../core/work";
+import type { Link } from "../link/link";
 
 export const COMPARISONS: Record<string, [title: string, about: string, pair: Pair]> = {
   proxy: ["Round robin or a leader proxy", "Mean write latency is 450 ms or 210 ms.", THESIS_PAIR],
@@ -15,7 +16,7 @@ export const COMPARISONS: Record<string, [title: string, about: string, pair: Pa
     "The thesis measured 122.4 s and 99.3 s.",
     builtInPair("helm-baseline-thesis", "helm-optimised-thesis"),
   ],
-  crossover: ["When does the proxy stop helping?", "Vary the RTT to the leader.", { ...THESIS_PAIR, vary: {} }],
+  crossover: ["When does the proxy stop helping?", "Vary the RTT to the leader.", { ...THESIS_PAIR, pane: "vary" }],
 };
 
 const FAILURES = "Failures and maintenance";
@@ -63,10 +64,10 @@ export const SCENARIOS: Record<string, Record<string, string>> = {
 
 export const scenarioNamed = (name: string): string => `{"extends": ${JSON.stringify(name)}}\n`;
 
-/** Replaces a situation's `example` by what it stands for. The engine refuses an unknown name. */
-export const withExample = (situation: Situation): Situation => {
-  const { example, ...rest } = situation;
-  if (typeof example !== "string") return situation;
+/** Replaces a link's `example` by what it stands for. The engine refuses an unknown name. */
+export const withExample = (link: Link): Link => {
+  const { example, ...rest } = link;
+  if (typeof example !== "string") return link;
   return Object.hasOwn(COMPARISONS, example)
     ? { view: "compare", compare: COMPARISONS[example][2] }
     : { ...rest, scenario: scenarioNamed(example), title: SCENARIOS[FAILURES][example] };

@@ -1,20 +1,29 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The picker of built-in examples.
+// The picker of built-in examples, and of the user's saved work.
 import { find, html, press } from "../../shared/dom";
-import type { Player } from "../core/player";
 import type { Session } from "../core/session";
+import type { Works } from "../core/works";
+import type { Ask } from "../engine/engines";
 import { COMPARISONS, SCENARIOS, scenarioNamed } from "./examples";
+import { savedWorkView } from "./saved-work";
 
 export class Gallery {
   private readonly dialog = find<HTMLDialogElement>("gallery");
 
-  constructor(session: Session, player: Player) {
-    const open = (example: string) => session.open({ example }).then(() => player.goOn());
+  constructor(session: Session, ask: Ask, works: Works) {
+    const open = (example: string) => session.open({ example });
+    const resume = (key: string) => {
+      this.dialog.close();
+      session.resume(key);
+    };
     press("to-gallery", () => {
       const comparisons = Object.entries(COMPARISONS).map(([name, [title, about]]) =>
         this.entry(name, () => open(name), title, html("small", {}, about)),
       );
-      this.show(open, html("div", {}, html("h2", {}, "The thesis’ comparison"), ...comparisons));
+      this.show(
+        open,
+        html("div", {}, html("h2", {}, "The thesis’ comparison"), ...comparisons, ...savedWorkView(ask, works, resume)),
+      );
     });
     this.dialog.addEventListener("click", ({ target }) => target === this.dialog && this.dialog.close());
   }

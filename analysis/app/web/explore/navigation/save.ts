@@ -4,31 +4,32 @@ import { find, html, press } from "../../shared/dom";
 import { fileLink } from "../../shared/files";
 import { toast } from "../../shared/look/frame";
 import { viewAsPage, viewAsPicture } from "../../shared/look/snapshot";
+import { usedCriteria } from "../compare/failures/fields";
 import { bothAwaited, pairOf, SIDES } from "../compare/pair/pairs";
 import { askedSide, type Simulations } from "../compare/pair/simulations";
 import { titleOf } from "../compare/pair/wording";
+import type { CompareView } from "../compare/view";
 import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
 import type { Ask } from "../engine/engines";
 import { isLocal } from "../link/address";
-import { viewOf } from "../link/situation";
 import type { Menu } from "../map/menu";
 
 /** The engine's report of the view. There is none of curves and lessons. */
 const engineReport = async (ask: Ask, simulations: Simulations): Promise<{ html: string } | undefined> => {
-  const { situation } = state;
-  const view = viewOf(situation);
-  if (view === "sites")
-    return ask("advise", { ...situation.sites, simulate: true, report: true, also: [situation.choice ?? []].flat() });
+  const { work, placement } = state;
+  const { view } = state.route;
+  if (view === "sites" && placement)
+    return ask("advise", { ...placement.asked, simulate: true, report: true, also: [placement.choice] });
   // The cluster view plays runs of a fixed length.
   if (view === "cluster")
-    return ask("report", { sides: [{ scenario: situation.scenario, settings: ["name=scenario", "automatic=null"] }] });
-  if (view !== "compare" || pairOf(situation).vary) return undefined;
-  const pair = await simulations.bySite(pairOf(situation));
+    return ask("report", { sides: [{ scenario: work.scenario, settings: ["name=scenario", "automatic=null"] }] });
+  if (view !== "compare" || pairOf(work).pane === "vary") return undefined;
+  const pair = await simulations.bySite(pairOf(work));
   const setups = await bothAwaited((side) => simulations.setup(pair, side));
   const sides = SIDES.map((side) => ({ ...askedSide(pair, side), title: titleOf(pair, setups, side) }));
-  return pair.failures
-    ? simulations.reviewer.review({ ...pair.criteria, sides, pairs: "survived", html: true })
+  return pair.pane === "failures"
+    ? simulations.reviewer.review({ ...usedCriteria(pair.criteria), sides, pairs: "survived", html: true })
     : ask("report", { sides });
 };
 
@@ -43,25 +44,26 @@ const wayBack = (href: string) =>
       )
     : html("a", { href }, "Open this view in the web app");
 
-export const showSave = (session: Session, ask: Ask, menu: Menu, simulations: Simulations): void => {
+export const showSave = (session: Session, ask: Ask, menu: Menu, compare: CompareView): void => {
   const report = async () => {
-    toast("The report is being written.");
-    const written = await engineReport(ask, simulations);
+    const written = await engineReport(ask, compare.simulations);
     if (written) return written.html;
     return viewAsPage(
       "etcdlab report",
       html("footer", {}, "Simulated by etcdlab, not measured. ", wayBack(await session.link())),
     );
   };
-  const save = (name: string, content: () => Promise<string | Blob>) => () =>
-    content().then((made) => {
-      fileLink(name, made).click();
-      toast(`Saved ${name}.`);
-    }, complain);
+  const save = async (name: string, content: () => Promise<string | Blob>) => {
+    toast(`${name} is saved when the results are complete.`);
+    await session.settled();
+    await compare.settled();
+    fileLink(name, await content()).click();
+    toast(`Saved ${name}.`);
+  };
   press("export", () =>
     menu.open(find("export"), "Save this view", [
-      ["Report", "one HTML file that works offline", save("report.html", report)],
-      ["Picture", "a PNG file", save("etcdlab.png", viewAsPicture)],
+      ["Report", "one HTML file that works offline", () => save("report.html", report).catch(complain)],
+      ["Picture", "a PNG file", () => save("etcdlab.png", viewAsPicture).catch(complain)],
     ]),
   );
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The latency at the current playback time: the headline, its bars, and the marks that an older link has pinned.
 import { find, html, isNarrow, press, refill, write, zoom } from "../../shared/dom";
-import type { Pinned } from "../link/situation";
+import type { Pinned } from "../core/work";
 import { ailmentsOf, whyDown } from "../../shared/map/node";
 import { shortNames } from "../../shared/map/short-names";
 import { latest, momentOf, votersOf } from "../../shared/run/members";
@@ -54,7 +54,8 @@ const drawCosts = (shown: Shown, width: number): Map<string, Bar> => {
     run,
     now,
     draft,
-    situation: { pinned, title, lab },
+    work: { pinned, title },
+    lab,
   } = shown;
   const operation = operationOf(shown);
   const ways = waysAt(run, now, operation, draft);
@@ -112,8 +113,8 @@ export const showAnswer = (session: Session): void => {
   );
   // Each second, too: a balancer may turn to another member at any time.
   watchCluster(
-    ({ run, now, draft, operation, client, situation, steps, busy }) => [
-      situation.title && busy,
+    ({ run, now, draft, operation, client, work, steps, busy }) => [
+      work.title && busy,
       latest(run.phases, now),
       latest(steps, now),
       ...periodsAt(run.timeline, "one-cluster", now),
@@ -122,7 +123,7 @@ export const showAnswer = (session: Session): void => {
       draft,
       operation,
       client,
-      situation.pinned,
+      work.pinned,
     ],
     (shown) => {
       bars = drawCosts(shown, width);
@@ -152,5 +153,5 @@ export const showAnswer = (session: Session): void => {
       }
     },
   );
-  press("unpin", () => session.note({ pinned: undefined }));
+  press("unpin", () => session.note((work) => ({ ...work, pinned: undefined })));
 };

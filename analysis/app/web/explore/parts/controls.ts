@@ -13,6 +13,7 @@ const KEYS: Record<string, string | undefined> = {
   PageUp: "back",
   " ": "play",
   z: "undo",
+  y: "redo",
   f: "present",
 };
 

@@ -8,6 +8,7 @@ import { type Run, sum } from "../../shared/run/run";
 import { ms } from "../../shared/story/words";
 import type { Session } from "../core/session";
 import { state, watchCluster } from "../core/state";
+import { isOffered } from "../lessons/labs";
 
 const CLASSES = { raft: "copy", snapshots: "vote", clients: "write", background: "work" };
 const LEGEND = { copy: "Raft", vote: "snapshots", write: "clients", work: "background", error: "queue fill" };
@@ -29,17 +30,17 @@ const startTransfers = (session: Session, run: Run, { ends }: Line) => {
   const leader = leaderOf(momentOf(run.lives, 0));
   const leaves = run.cluster.nodes.find(({ name }) => name === leader)?.site === ends[1];
   const [from, to] = leaves ? [ends[1], ends[0]] : ends;
-  const flows = state.situation.stopped?.[ends.join("-")] ?? { [`transfer ${from}-${to}`]: { from, to } };
+  const flows = state.work.stopped?.[ends.join("-")] ?? { [`transfer ${from}-${to}`]: { from, to } };
   const changes = Object.entries(flows).map(([name, flow]) => setting(["background", name], JSON.stringify(flow)));
   return session.change([...withPackets(run), ...changes], { places: state.places });
 };
 
 const stopTransfers = async (session: Session, { ends, transfers }: Line) => {
-  const flows = await session.ask<{ settings: { background: Record<string, object> } }>("explain").then(
+  const flows = await session.simulation.ask<{ settings: { background: Record<string, object> } }>("explain").then(
     ({ settings }) => Object.fromEntries(transfers.map((name) => [name, settings.background[name]])),
     () => undefined, // a scenario without a closed form has no explanation, but its transfers can still be stopped
   );
-  const stopped = { ...state.situation.stopped, [ends.join("-")]: flows };
+  const stopped = { ...state.work.stopped, [ends.join("-")]: flows };
   const changes = transfers.map((name) => setting(["background", name], ""));
   return session.change(changes, { places: state.places, stopped });
 };
@@ -94,8 +95,8 @@ const lineView = (session: Session, run: Run, line: Line) => {
       "p",
       {},
       html("span", {}, html("b", {}, `Shared link ${line.ends.join("–")}.`), ` ${line.rate_bps / 1e6} Mbit/s`),
-      html("label", {}, "Queue ", discipline),
-      html("label", {}, transfer, " Competing transfer"),
+      isOffered(`links.${name}.queue_discipline`) && html("label", {}, "Queue ", discipline),
+      isOffered("background") && html("label", {}, transfer, " Competing transfer"),
     ),
     ...directions.map((direction) => direction.element),
   );

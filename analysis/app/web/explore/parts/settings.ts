@@ -8,6 +8,9 @@ import type { Run } from "../../shared/run/run";
 import { capital } from "../../shared/story/words";
 import type { Session } from "../core/session";
 import { complain, state, watch, watchRun } from "../core/state";
+import { withEditedCluster } from "../compare/pair/pairs";
+import { startOver } from "../lessons/lab";
+import { isOffered } from "../lessons/labs";
 import { toast } from "../../shared/look/frame";
 
 const LABELS = {
@@ -47,6 +50,7 @@ const fieldFor = (session: Session, path: string, { choices }: Setting) => {
   };
   set(field, {
     "data-key": path,
+    disabled: !isOffered(path),
     input: () => set(field, { "data-typing": true }),
     blur: () => set(field, { "data-typing": false }),
     change,
@@ -60,7 +64,9 @@ const showFields = (session: Session) => {
   watchRun(
     () => [],
     () => {
-      shape = JSON.stringify(Object.entries(settings()).map(([path, setting]) => [path, setting?.choices]));
+      shape = JSON.stringify(
+        Object.entries(settings()).map(([path, setting]) => [path, setting?.choices, isOffered(path)]),
+      );
     },
   );
   watch(
@@ -93,11 +99,14 @@ const showFiles = (files: Record<string, string>) => {
 const showText = (session: Session) => {
   const text = find<HTMLTextAreaElement>("scenario");
   const take = (scenario: string) =>
-    session.open({ ...state.situation, scenario, places: undefined, story: undefined, at: undefined });
+    session.edit(
+      (work) => (scenario === work.scenario ? work : { ...withEditedCluster(work, scenario), places: undefined }),
+      { at: 0 },
+    );
   watch(
-    () => [state.situation.scenario],
+    () => [state.work.scenario],
     () => {
-      text.value = state.situation.scenario ?? "";
+      text.value = state.work.scenario;
       showFiles({});
     },
   );
@@ -105,7 +114,10 @@ const showText = (session: Session) => {
   press("apply", () => take(text.value));
   const fileName = () => (/^\s*(\{\s*["}/]|\/)/.test(text.value) ? "scenario.json" : "scenario.yaml");
   press("save", () => fileLink(fileName(), `${text.value.trimEnd()}\n`).click());
-  onPicked("open", "file", async ([file]) => take(await textOf(file)));
+  onPicked("open", "file", async ([file]) => {
+    const scenario = await textOf(file);
+    await (state.lab ? take(scenario) : session.open({ scenario }));
+  });
 };
 
 export const showSettings = (session: Session): void => {
@@ -127,9 +139,9 @@ export const showSettings = (session: Session): void => {
     toggle(true);
     find("warnings").scrollIntoView({ block: "nearest" });
   });
-  press("restart", () => session.open({ view: "messages", lab: state.situation.lab }));
+  press("restart", () => (state.lab ? startOver(session, state.lab) : session.restart()));
   press("results", () =>
-    session.ask<{ files: Record<string, string> }>("results").then(({ files }) => {
+    session.simulation.ask<{ files: Record<string, string> }>("results").then(({ files }) => {
       showFiles(files);
       find("files").scrollIntoView({ block: "nearest" });
     }, complain),

@@ -3,10 +3,10 @@
 import { timelinesOf } from "../../shared/chart/timelines";
 import { clamp, find, html, refill, set, write, zoom } from "../../shared/dom";
 import { grab } from "../core/grab";
+import { isOffered } from "../lessons/labs";
 import { timeText } from "../map/actions";
 import type { Player } from "../core/player";
 import type { Effect, Fault } from "../../shared/run/history";
-import type { Change } from "../../shared/run/cluster";
 import type { Run } from "../../shared/run/run";
 import { REASONS, withoutCommits } from "../../shared/run/timeline";
 import type { Session } from "../core/session";
@@ -39,7 +39,8 @@ const marksOf = (
   [start, end].flatMap((t, ends) => {
     const sign = (SIGNS[effects[0]] ?? ["!"])[ends];
     if (!sign || t === undefined || t < 0 || t > run.history.until) return [];
-    const title = `${ends ? "End" : "Start"} of the fault "${type}" (${target}) at ${seconds(t, 2)}.${fault === undefined ? "" : " Drag to move it, or press to remove it."}`;
+    const isFixed = fault === undefined || !isOffered(`faults.${type}`);
+    const title = `${ends ? "End" : "Start"} of the fault "${type}" (${target}) at ${seconds(t, 2)}.${isFixed ? "" : " Drag to move it, or press to remove it."}`;
     const mark = html(
       "button",
       {
@@ -49,25 +50,20 @@ const marksOf = (
         "aria-label": title,
         "aria-describedby": "moving",
         "data-key": `${fault} ${ends}`,
-        disabled: fault === undefined,
+        disabled: isFixed,
       },
       sign,
     );
-    if (fault === undefined) return mark;
-    // A change drops the description, by which the Regions view recognizes the run of its placement.
-    const kept: Change[] = placed() ? [{ do: "set", path: "description", value: run.cluster.description }] : [];
+    if (isFixed) return mark;
     const takeBack = () => {
       if (state.busy && !state.progress) return; // the number of the fault may be another's by now
       find("moment").focus({ preventScroll: true });
-      session.change([{ do: ends ? "end-fault" : "drop-fault", fault }, ...kept]);
+      session.change([{ do: ends ? "end-fault" : "drop-fault", fault }]);
     };
     grab(mark, takeBack, () => async (dx, _, dropped) => {
       const to = clamp(t + dx / (plot.xOf(1) - plot.xOf(0)), ends ? start + 1 : 0, run.history.until);
       mark.style.left = `${plot.xOf(to)}px`;
-      if (
-        dropped &&
-        !(await session.change([{ do: ends ? "end-fault" : "move-fault", fault, at: timeText(run, to) }, ...kept]))
-      )
+      if (dropped && !(await session.change([{ do: ends ? "end-fault" : "move-fault", fault, at: timeText(run, to) }])))
         mark.style.left = `${plot.xOf(t)}px`;
     });
     return mark;

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Gets the advice for the situation's table: by formula at once, then as the simulation confirms it. That takes the
+// Gets the advice for the cluster's placement: by formula at once, then as the simulation confirms it. That takes the
 // best three choices, and those that are picked.
+import type { Advice, AdviceQuestion, Choice, Placement } from "../../shared/run/advice";
+import type { Change } from "../../shared/run/cluster";
+import type { Route } from "../core/route";
+import { complain, type State, state, update, watch } from "../core/state";
+import type { Work } from "../core/work";
 import type { Ask } from "../engine/engines";
-import { complain, state, update, watch } from "../core/state";
-import type { Advice, AdviceQuestion, Choice } from "../../shared/run/advice";
-import { choicesOf, chosen } from "./placement";
+import { choicesOf, chosen, type RunOfPlacement, runChanges, withNodesOf } from "./placement";
 
 const isWhole = ({ simulated, losses }: Choice) =>
   simulated && Object.values(losses).every((loss) => !loss.writes_go_on || loss.pause_s !== undefined);
@@ -16,8 +19,8 @@ export class Adviser {
 
   constructor(private readonly engine: Ask) {
     watch(
-      () => [state.situation.sites, state.situation.choice],
-      () => this.follow(state.situation.sites, state.situation.choice).catch(complain),
+      () => [state.placement],
+      () => this.follow(state.placement?.asked, state.placement?.choice).catch(complain),
     );
   }
 
@@ -29,6 +32,27 @@ export class Adviser {
     return advice;
   }
 
+  /** The scenario of a placement. @param more changes after those of its run */
+  async scenarioOf(question: AdviceQuestion, run: RunOfPlacement = {}, more: Change[] = []): Promise<string> {
+    const choice = chosen(await this.quickly(question), run.choice);
+    const asked = { scenario: JSON.stringify(choice.scenario), changes: [...runChanges(choice, run), ...more] };
+    return (await this.engine<{ scenario: string }>("change", asked)).scenario;
+  }
+
+  /** What Regions shows of a document. */
+  async place({ scenario, sites }: Work, { view }: Route): Promise<Pick<State, "placement" | "advice" | "unplaced">> {
+    const none = { placement: undefined, advice: undefined, unplaced: undefined };
+    if (view !== "sites") return none;
+    try {
+      const found = await this.engine<Omit<Placement, "asked">>("placement", { scenario, sites });
+      const isListed = choicesOf(await this.quickly(found.question)).some(({ name }) => name === found.choice);
+      const placement = { ...found, asked: isListed ? found.question : { ...found.question, placed: found.members } };
+      return { ...none, placement, advice: withNodesOf(placement, await this.quickly(placement.asked)) };
+    } catch (error) {
+      return { ...none, unplaced: (error as Error).message };
+    }
+  }
+
   private async follow(question?: AdviceQuestion, picked?: string) {
     const [text, followed] = [JSON.stringify(question), JSON.stringify([question, picked])];
     if (followed === this.followed) return;
@@ -36,13 +60,13 @@ export class Adviser {
     this.simulation.abort();
     this.simulation = new AbortController();
     const { signal } = this.simulation;
-    update({ advice: this.known.get(text), confirming: question !== undefined });
+    update({ confirming: question !== undefined });
     if (!question) return;
     const take = (advice: Partial<Advice>) => {
       if (signal.aborted || !advice.choices) return;
       if (advice.choices[0].failure) throw new Error(advice.choices[0].failure);
       this.known.set(text, advice as Advice);
-      update({ advice: advice as Advice });
+      if (state.placement) update({ advice: withNodesOf(state.placement, advice as Advice) });
     };
     try {
       const first = await this.quickly(question);

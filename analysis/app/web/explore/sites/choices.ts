@@ -65,7 +65,10 @@ const remarks = ({
   choice: { free_of_charge, dollars_per_million, simulated: confirmed },
 }: Placed) => {
   const simulated = choices.filter((choice) => choice.simulated).length;
+  const ignored = state.placement?.ignored ?? [];
   return [
+    ignored.length > 0 &&
+      `These values ignore your cluster's settings for ${list(ignored)}, and selecting a placement resets them.`,
     free_of_charge.length > 0 &&
       `${capital(list(free_of_charge.map((name) => RESOURCES[name] ?? name)))} time is not modelled.`,
     dollars_per_million !== undefined && `Traffic costs $${dollars_per_million.toFixed(2)} per million writes.`,
@@ -79,7 +82,7 @@ const remarks = ({
 
 /** What narrows the question, each with a way to take it back. */
 const conditions = (advice: Advice, decisions: Decisions) => {
-  const { members = 3, with: site, api_servers } = state.situation.sites ?? {};
+  const { members = 3, with: site, api_servers, topology } = state.placement?.question ?? {};
   renew(
     find("members"),
     [...new Set([3, 5, members])].map((n) =>
@@ -103,6 +106,7 @@ const conditions = (advice: Advice, decisions: Decisions) => {
     ...(api_servers
       ? chip(`API servers in ${list([...new Set(api_servers)])}`, () => decisions.ask({ api_servers: undefined }))
       : []),
+    ...(topology ? chip(`${capital(topology)} etcd`, () => decisions.ask({ topology: undefined })) : []),
   ]);
 };
 

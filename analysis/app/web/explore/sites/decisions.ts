@@ -1,28 +1,31 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What people decide about sites. Each decision opens a situation, from which the scenario follows.
-import type { Situation } from "../link/situation";
+// What people decide about sites. Each decision is an edit of the document: another placement replaces its cluster,
+// and a leader or a power cut changes it.
+import type { Change } from "../../shared/run/cluster";
+import { bothAwaited, withEditedCluster } from "../compare/pair/pairs";
 import type { Item } from "../map/menu";
 import { toast } from "../../shared/look/frame";
 import type { Player } from "../core/player";
 import type { Run } from "../../shared/run/run";
 import type { Session } from "../core/session";
 import { state, watch } from "../core/state";
+import type { Work } from "../core/work";
 import { ms, seconds } from "../../shared/story/words";
 import type { Advice, AdviceQuestion, Choice, Site } from "../../shared/run/advice";
-import { byCost, choicesOf, chosen, powerCutOf, sitesAt } from "./placement";
+import type { Adviser } from "./adviser";
+import { byCost, choicesOf, chosen, powerCut, powerCutOf, sitesAt } from "./placement";
 import { kubernetesAfter } from "./sentences";
 
 export interface Placed {
   advice: Advice;
   choice: Choice;
-  run?: Run; // once it is that of the choice
+  run?: Run; // once it is that of the cluster
 }
 
 export const placed = (): Placed | undefined => {
-  const { advice, run, situation } = state;
-  if (!advice || situation.view !== "sites") return undefined;
-  const choice = chosen(advice, situation.choice);
-  return { advice, choice, run: run?.cluster.description === choice.name ? run : undefined };
+  const { advice, placement, run, work } = state;
+  if (!advice || !placement) return undefined;
+  return { advice, choice: chosen(advice, placement.choice), run: run?.scenario === work.scenario ? run : undefined };
 };
 
 /** As `watch`, for the parts of this view. A new advice, choice and size count as changes. */
@@ -35,37 +38,63 @@ export const watchSites = (of: () => unknown[], draw: (placed: Placed) => void):
     },
   );
 
+/** The document with the cluster of a placement. @param choice none: the best */
+export const withPlacement = async (
+  adviser: Adviser,
+  work: Work,
+  question: AdviceQuestion,
+  choice?: string,
+): Promise<Work> => {
+  const { placed: _, ...sites } = question;
+  const scenario = await adviser.scenarioOf(question, { choice });
+  return { ...withEditedCluster(work, scenario), sites, places: undefined, title: undefined };
+};
+
 export class Decisions {
   constructor(
     private readonly session: Session,
     private readonly player: Player,
-  ) {
-    // Who has chosen nothing sees the best, also when the simulation finds another one.
-    watchSites(
-      () => [state.busy],
-      ({ run }) => run || state.busy || state.trouble || state.situation.choice || this.open({ choice: undefined }),
+    private readonly adviser: Adviser,
+  ) {}
+
+  pick(choice: string): void {
+    if (state.placement && choice !== state.placement.choice) this.place(state.placement.asked, choice);
+  }
+
+  /** Changes the question, and takes its best placement. @param keepsMembers takes the cluster's instead */
+  ask(more: Partial<AdviceQuestion>, keepsMembers = false): void {
+    if (!state.placement) return;
+    const { question, members, choice } = state.placement;
+    if (keepsMembers) this.place({ ...question, ...more, placed: members }, choice);
+    else this.place({ ...question, ...more });
+  }
+
+  /** Compares the cluster's placement with the best one of the other size. The cluster stays as it is. */
+  compareSizes(): void {
+    if (!state.placement) return;
+    const { question, members, choice } = state.placement;
+    const load = Object.entries({ "workload.warmup": "30", "workload.count": "300" }).map(
+      ([path, value]): Change => ({ do: "set", path, value }),
+    );
+    const sideOf = async (size: number) => {
+      const own = size === members.length ? { placed: members } : {};
+      const asked: AdviceQuestion = { ...question, ...own, members: size, names_by_site: true };
+      return { title: "", scenario: await this.adviser.scenarioOf(asked, { choice }, load) };
+    };
+    this.session.edit(
+      async (work) => ({
+        ...work,
+        compare: { ...work.compare, ...(await bothAwaited((side) => sideOf({ A: 3, B: 5 }[side]))) },
+      }),
+      { view: "compare" },
     );
   }
 
-  /** Of the same table, and the same placement unless another is named. */
-  open(more: Situation): Promise<void> {
-    const { sites, leads, topic, lecture, part, choice = placed()?.choice.name } = state.situation;
-    this.player.play(false);
-    return this.session.open({ view: "sites", sites, choice, leads, topic, lecture, part, ...more });
-  }
-
-  pick(choice: string): Promise<void> {
-    return this.open({ choice, leads: undefined });
-  }
-
-  ask(more: Partial<AdviceQuestion>, choice?: string): Promise<void> {
-    return this.open({ sites: { table: "", ...state.situation.sites, ...more }, choice, leads: undefined });
-  }
-
   /** The best placement that has a member there. */
-  include(name: string): Promise<void> {
+  include(name: string): void {
     const known = state.advice && choicesOf(state.advice).find(({ leaders }) => Object.hasOwn(leaders, name));
-    return known ? this.pick(known.name) : this.ask({ with: name });
+    if (known) this.pick(known.name);
+    else this.ask({ with: name });
   }
 
   addThird(): void {
@@ -88,7 +117,7 @@ export class Decisions {
 
   /** The site that has the leader when the next power cut begins. */
   nextLeader({ leaders }: Choice): string {
-    const wanted = this.leader() ?? state.situation.leads;
+    const wanted = this.leader();
     return wanted !== undefined && Object.hasOwn(leaders, wanted) ? wanted : byCost(leaders)[0][0];
   }
 
@@ -96,12 +125,14 @@ export class Decisions {
   async switchPower(name: string): Promise<void> {
     if (this.isCut(name)) {
       const end = this.cut()?.end ?? Infinity;
-      return end === Infinity ? this.open({}) : this.player.playPart(end, Infinity);
+      if (end === Infinity) await this.rerun();
+      else this.player.playPart(end, Infinity);
+      return;
     }
     const other = this.cutSite();
     if (other)
       toast(`This view cuts the power of one site at a time, so it starts a new run in which ${other} has power.`);
-    await this.open({ lost: name, leads: this.leader() ?? state.situation.leads });
+    await this.rerun(this.leader(), name);
     const cut = this.cut();
     if (cut) this.player.playPart(cut.start - 500, Math.min(cut.end - 100, (cut.answered ?? cut.start) + 2000));
   }
@@ -132,18 +163,18 @@ export class Decisions {
       mayLead && [
         "Make leader",
         `Mean write latency becomes ${ms(choice.leaders[name].mean_ms)}.`,
-        () => this.open({ leads: name }),
+        () => this.rerun(name),
       ],
       api_servers.length === 0
         ? [
             "Add API server",
             "This site then sends writes too.",
-            () => this.ask({ api_servers: [...others, name] }, choice.name),
+            () => this.ask({ api_servers: [...others, name] }, true),
           ]
         : others.length > 0 && [
             "Remove API server",
             "This site then sends no writes.",
-            () => this.ask({ api_servers: others }, choice.name),
+            () => this.ask({ api_servers: others }, true),
           ],
     ];
     return items.filter((item) => item !== false);
@@ -153,6 +184,25 @@ export class Decisions {
   cutIfCalm(): void {
     const leader = this.leader();
     if (leader && !this.cut()) this.switchPower(leader);
+  }
+
+  private place(question: AdviceQuestion, choice?: string) {
+    this.player.play(false);
+    this.session.edit((work) => withPlacement(this.adviser, work, question, choice), { at: 0 });
+  }
+
+  /** Starts the run again without its power cut. @param leads, lost sites; none: the same leader, and no other cut */
+  private async rerun(leads?: string, lost?: string) {
+    const now = placed();
+    if (!now?.run) return;
+    const [leader, dark] = [leads, lost].map((name) => now.choice.sites.find((site) => site.name === name));
+    const fault = this.cut()?.index;
+    const changes: Change[] = [];
+    if (fault !== undefined) changes.push({ do: "drop-fault", fault });
+    if (leader) changes.push({ do: "set", path: "leader", value: leader.members[0] });
+    if (dark) changes.push(powerCut(dark, now.run.cluster.election_ms));
+    this.player.play(false);
+    await this.session.change(changes, {}, { at: 0 });
   }
 
   private leader() {

@@ -2,11 +2,13 @@
 // The user's own RTTs: pasted anywhere, dropped, or opened. The engine reads them while they are typed.
 import { find, html, press, set, write, writeMessage } from "../../shared/dom";
 import { onPicked, textOf } from "../../shared/files";
+import type { Session } from "../core/session";
 import { state } from "../core/state";
+import type { Reader } from "../navigation/pasted";
 import { ms } from "../../shared/story/words";
 import type { Advice, AdviceQuestion } from "../../shared/run/advice";
 import type { Adviser } from "./adviser";
-import type { Decisions } from "./decisions";
+import { withPlacement } from "./decisions";
 import { pairsOf } from "./layout";
 import type { Example } from "./tables";
 
@@ -20,18 +22,14 @@ const gist = ({ table: { sites, rtt_ms, warnings } }: Advice) => {
   return [way, ...warnings.map((warning) => `Warning: ${warning}.`)].join("\n");
 };
 
-export const showOwnTable = (
-  adviser: Adviser,
-  decisions: Decisions,
-  examples: Example[],
-  takesEvidence: (files: File[]) => Promise<boolean>,
-): void => {
+export const showOwnTable = (session: Session, adviser: Adviser, examples: Example[]): Reader => {
   const [dialog, text, price] = [
     find<HTMLDialogElement>("paste"),
     find<HTMLTextAreaElement>("csv"),
     find<HTMLInputElement>("price"),
   ];
   let base: Partial<AdviceQuestion> = {};
+  let isEdit = false; // of the table that Regions shows. Any other table begins a new document.
   let reading: Promise<AdviceQuestion | undefined> = Promise.resolve(undefined);
   const judge = async () => {
     const dollars = Number(price.value.replace(",", ".").replace("$", ""));
@@ -56,8 +54,8 @@ export const showOwnTable = (
       set(find("use"), { "aria-disabled": String(!question) });
     });
   };
-  const open = (question: Partial<AdviceQuestion> = {}) => {
-    base = question;
+  const open = (question: Partial<AdviceQuestion> = {}, edits = false) => {
+    [base, isEdit] = [question, edits];
     text.value = question.table ?? "";
     price.value = String(question.price_per_gb ?? "");
     if (!dialog.open) dialog.showModal();
@@ -70,27 +68,18 @@ export const showOwnTable = (
       html("button", { class: "framed", "data-key": name, click: () => open(question) }, title),
     ),
   );
-  for (const id of ["own-table", "doubts"]) press(id, () => open(state.situation.sites));
+  for (const id of ["own-table", "doubts", "any-table"])
+    press(id, () => open(state.placement?.question ?? state.work.sites, Boolean(state.placement)));
   press("leave", () => dialog.close());
   press("use", async () => {
     const sites = await reading;
     if (!sites) return;
     dialog.close();
-    decisions.open({ sites, choice: undefined, leads: undefined });
+    // A lecture keeps its notes next to the audience's table.
+    if (isEdit || state.route.lecture)
+      session.edit((work) => withPlacement(adviser, work, sites), { view: "sites", at: 0 });
+    else session.open({ sites });
   });
   onPicked("open-table", "table-file", async ([file]) => open({ table: await textOf(file) }));
-  document.addEventListener("paste", (event) => {
-    const table = event.clipboardData?.getData("text");
-    if (!table || event.defaultPrevented || document.activeElement?.matches("input:not([type=range]), textarea"))
-      return;
-    event.preventDefault();
-    open({ table });
-  });
-  addEventListener("dragover", (event) => event.preventDefault());
-  addEventListener("drop", async (event) => {
-    const files = [...(event.dataTransfer?.files ?? [])];
-    if (files.length === 0) return;
-    event.preventDefault();
-    if (!(await takesEvidence(files))) open({ table: await textOf(files[0]) });
-  });
+  return { dialog, take: ([{ text: table }]) => open({ table }) };
 };

@@ -4,13 +4,26 @@ import type { Change } from "../../shared/run/cluster";
 import { has } from "../../shared/run/history";
 import { latest, leaderOf, momentOf } from "../../shared/run/members";
 import { meanOf, outagesOf, type Run, type TakenWay, waysAt } from "../../shared/run/run";
-import type { Advice, Choice, Leader, Site } from "../../shared/run/advice";
+import type { Advice, Choice, Leader, Placement, Site } from "../../shared/run/advice";
 
 export const choicesOf = ({ choices }: Advice): Choice[] => choices.filter(({ failure }) => !failure);
 
 /** The one with this name, or the best. */
 export const chosen = (advice: Advice, name?: string): Choice =>
   choicesOf(advice).find((choice) => choice.name === name) ?? advice.choices[0];
+
+/** The advice in which the cluster's placement has the cluster's own names of nodes. */
+export const withNodesOf = ({ choice: own, nodes }: Placement, advice: Advice): Advice => {
+  const named = (site: Site): Site => {
+    const of = (kind: "member" | "api") =>
+      nodes.filter((node) => node[kind] && node.site === site.in_scenario).map(({ name }) => name);
+    return { ...site, members: of("member"), api_servers: of("api") };
+  };
+  const choices = advice.choices.map((choice) =>
+    choice.name === own && !choice.failure ? { ...choice, sites: choice.sites.map(named) } : choice,
+  );
+  return { ...advice, choices };
+};
 
 /** Sites that may lead, with what a write costs then; the best first, equal ones in the table's order. */
 export const byCost = (leaders: Record<string, Leader> = {}): [site: string, ms: number][] =>
@@ -30,27 +43,44 @@ export const laneName = (choice: Choice, member: string): string | undefined => 
 export const tripOf = ({ table: { sites, rtt_ms } }: Advice, a: string, b: string): number | undefined =>
   rtt_ms[sites.indexOf(a)]?.[sites.indexOf(b)] ?? undefined;
 
+export interface RunOfPlacement {
+  choice?: string; // none: the best
+  leads?: string; // the site that leads at first; none: the best
+  lost?: string; // the site whose power is cut
+  isSlow?: boolean; // one write per second, to follow its messages
+}
+
+/** A power cut begins after 2 s, and lasts this many election timeouts. */
+const CUT_TIMEOUTS = 6;
+
+export const powerCut = ({ in_scenario }: Site, electionMs: number): Change => ({
+  do: "site-loss",
+  site: in_scenario,
+  at: "2s",
+  for: `${CUT_TIMEOUTS * electionMs}ms`,
+});
+
 /**
- * What makes a run of a placement's scenario: ten writes a second, and perhaps a power cut after 2 s, for six election
- * timeouts.
+ * What makes a run of a placement's scenario. It has room for a power cut, and for as long again afterwards, because
+ * TCP doubles its wait with each retransmission.
  */
-export const runChanges = (choice: Choice, leads?: string, lost?: string): Change[] => {
+export const runChanges = (choice: Choice, { leads, lost, isSlow }: RunOfPlacement): Change[] => {
   const called = (name?: string) => choice.sites.find((site) => site.name === name);
-  const lasts = 6 * choice.election_timeout_ms;
+  const [perSecond, seconds] = [isSlow ? 1 : 10, (2 * CUT_TIMEOUTS * choice.election_timeout_ms) / 1000 + 6];
   const settings = {
-    description: choice.name,
     leader: called(leads)?.members[0] ?? called(byCost(choice.leaders)[0][0])?.members[0],
-    "workload.rate": "10/s",
+    "workload.rate": `${perSecond}/s`,
     "workload.warmup": 0,
-    "workload.count": Math.round((lasts + 7000) / 100),
+    "workload.count": Math.round(perSecond * seconds),
   };
-  const site = called(lost)?.in_scenario;
+  const site = called(lost);
   const sets = Object.entries(settings).map(([path, value]): Change => ({ do: "set", path, value: String(value) }));
-  return site ? [{ do: "site-loss", site, at: "2s", for: `${lasts}ms` }, ...sets] : sets;
+  return site ? [powerCut(site, choice.election_timeout_ms), ...sets] : sets;
 };
 
 export interface PowerCut {
   site: Site;
+  index?: number; // among the scenario's faults
   start: number;
   end: number;
   answered?: number; // when writes went on, if they had to wait
@@ -63,6 +93,7 @@ export const powerCutOf = (run: Run, { sites }: Choice): PowerCut | undefined =>
     fault &&
     site && {
       site,
+      index: fault.index,
       start: fault.start,
       end: fault.end ?? Infinity,
       answered: outagesOf(run).find(([, to]) => to > fault.start)?.[1],

@@ -66,7 +66,7 @@ const losses = (choice: Choice) => {
       "div",
       { class: "buttons" },
       button("Copy table", () => copy(tabbed(cellsOf(find("losses"))))),
-      button("Save scenario", () => fileLink("sites.json", state.situation.scenario ?? "").click()),
+      button("Save scenario", () => fileLink("sites.json", state.work.scenario).click()),
       button("Copy link", () => find("share").click()),
       button("Print", () => print()),
     ),

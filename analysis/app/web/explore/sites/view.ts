@@ -4,7 +4,7 @@ import { find, html, isNarrow, press, renew, write } from "../../shared/dom";
 import type { Menu } from "../map/menu";
 import type { Player } from "../core/player";
 import type { Session } from "../core/session";
-import { state } from "../core/state";
+import { state, watch } from "../core/state";
 import { shortNames } from "../../shared/map/short-names";
 import type { Choice } from "../../shared/run/advice";
 import { seconds } from "../../shared/story/words";
@@ -12,7 +12,6 @@ import type { Adviser } from "./adviser";
 import { showChoices } from "./choices";
 import { Decisions, placed, watchSites } from "./decisions";
 import { abbreviated } from "./names";
-import { showOwnTable } from "./own-table";
 import { ofMoment, ofPlacement, spread } from "./sentences";
 import { SiteMap } from "./site-map";
 import type { Example } from "./tables";
@@ -62,15 +61,36 @@ const showPower = (decisions: Decisions) =>
     },
   );
 
+/** A cluster that Regions cannot show stays as it is. An example opens as another document. */
+const showUnplaced = (session: Session, examples: Example[]) => {
+  find("unplaced").append(
+    ...examples.map(({ name, title }) =>
+      html("button", { class: "framed", "data-key": name, click: () => session.open({ table: name }) }, title),
+    ),
+  );
+  watch(
+    () => [state.unplaced],
+    () => {
+      document.documentElement.classList.toggle("unplaced", state.unplaced !== undefined);
+      if (state.unplaced === undefined) return;
+      write(find("headline"), "Regions cannot show this cluster.");
+      write(
+        find("why"),
+        `${state.unplaced} It stays as it is in the other tabs. To place members in sites, paste a table of RTTs or open an example.`,
+      );
+    },
+  );
+};
+
 export const showSites = (
   session: Session,
   player: Player,
   adviser: Adviser,
   menu: Menu,
   examples: Example[],
-  takesEvidence: (files: File[]) => Promise<boolean>,
 ): void => {
-  const decisions = new Decisions(session, player);
+  const decisions = new Decisions(session, player, adviser);
+  showUnplaced(session, examples);
   watchSites(
     () => [state.run, state.now],
     ({ advice, choice, run }) => {
@@ -83,7 +103,7 @@ export const showSites = (
     ({ advice: { table, third_site } }) => {
       write(
         find("description"),
-        examples.find(({ question }) => question.table === state.situation.sites?.table)?.title ?? "Your RTTs",
+        examples.find(({ question }) => question.table === state.placement?.question.table)?.title ?? "Your RTTs",
       );
       find("third").hidden = !third_site;
       find("doubts").hidden = table.warnings.length === 0;
@@ -94,16 +114,15 @@ export const showSites = (
   showPower(decisions);
   new SiteMap(decisions, menu);
   showToType();
-  showOwnTable(adviser, decisions, examples, takesEvidence);
   press("play", () => decisions.cutIfCalm());
+  press("to-sizes", () => decisions.compareSizes());
   press("third", () => decisions.addThird());
   press("to-type", () => {
     find("take").scrollIntoView();
     find("take").focus({ preventScroll: true });
   });
   press("to-write", async () => {
-    await decisions.open({ view: undefined });
+    await session.go({ view: "cluster", at: 0 });
     find("next").focus({ preventScroll: true });
-    player.goOn();
   });
 };

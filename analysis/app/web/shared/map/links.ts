@@ -29,10 +29,12 @@ export const fixedLink = ({ ends, rtt_ms }: Link): DrawnLink => ({
   ),
 });
 
-export const linkView = ({ ends }: Link, typed: (text: string) => void, names = ends): LinkView => {
+/** @param typed none: the RTT cannot be changed */
+export const linkView = ({ ends }: Link, typed?: (text: string) => void, names = ends): LinkView => {
   const input = html("input", {
     inputmode: "decimal",
     autocomplete: "off",
+    readonly: !typed,
     "data-key": ends.join(" "),
     "aria-label": `RTT between ${names.join(" and ")}, in ms`,
   });
@@ -49,7 +51,7 @@ export const linkView = ({ ends }: Link, typed: (text: string) => void, names = 
     },
     change: () => {
       typing = false;
-      typed(input.value);
+      typed?.(input.value);
     },
   });
   const show = (rtt: number) => {

@@ -31,6 +31,8 @@ export interface Score {
   unit: string;
   more_is_better: boolean;
   objective: string; // "<= 5 s", "all 7", or empty
+  bound?: number; // of that objective
+  bound_unit: string;
   values: (Entry & { best: boolean; met?: boolean })[]; // by layout
 }
 

@@ -2,13 +2,28 @@
 // The question "advise" (explorer.h) and its answer, which is that of `etcdlab advise --json`. Sites are called as in
 // the table.
 
+import type { ClusterNode } from "./cluster";
+
 export interface AdviceQuestion {
   table: string; // its text
   members?: number;
   api_servers?: string[]; // their sites; none: one beside each member
+  topology?: "stacked" | "external"; // none: what such a cluster usually is
   price_per_gb?: number;
   with?: string; // a site that must have a member
   settings?: string[]; // as for --set
+  placed?: string[]; // the members' sites of a placement that is listed however it ranks
+  names_by_site?: true; // members are named after their sites
+}
+
+/** Where a cluster is among the placements (placement-answer.h). */
+export interface Placement {
+  question: AdviceQuestion; // with the cluster's RTTs, size, API servers and hardware
+  asked: AdviceQuestion; // the same, with `placed` if its advice would lack the cluster
+  choice: string; // the name of the cluster's placement
+  members: string[]; // their sites
+  nodes: ClusterNode[];
+  ignored: string[]; // keys of the cluster's scenario that placements do not have
 }
 
 /** What a write costs while a site leads. */

@@ -15,6 +15,7 @@ export interface Period extends Span {
 
 export interface TimelineRow {
   kind: "quorum" | "commit" | "api-server" | "kubelets" | "one-cluster" | "requests" | "controllers";
+  label: string; // "API server e1"
   title: string;
   until: number; // Requests end with the load.
   totals: string;
@@ -39,6 +40,13 @@ export const periodsAt = (timeline: Timeline | undefined, of: TimelineRow["kind"
   (timeline?.rows ?? [])
     .filter(({ kind }) => kind === of)
     .map(({ periods }) => periods.find(({ from, to, down_at_end }) => from <= t && (t < to || down_at_end)));
+
+/** The labels of the API servers that have no path to the leader at a time. */
+export const cutOffAt = (timeline: Timeline | undefined, t: number): string[] => {
+  const periods = periodsAt(timeline, "api-server", t);
+  const rows = (timeline?.rows ?? []).filter(({ kind }) => kind === "api-server");
+  return rows.filter((_, i) => periods[i]?.share === 0).map(({ label }) => label);
+};
 
 export const REASONS: Record<NonNullable<Period["reason"]>, string> = {
   "no-quorum": "no quorum",

@@ -3,6 +3,7 @@
 import { type Fault, has } from "../run/history";
 import { INSTANT, largestGroup, leaderOf, majorityOf, momentOf, reachOf, turnsOf, votersOf } from "../run/members";
 import { type Run, waysAt } from "../run/run";
+import { nextAppend } from "./repairs";
 import type { Step } from "./step";
 import { capital, clientsOf, count, list, ms } from "./words";
 
@@ -124,6 +125,7 @@ const starts = (run: Run): Step[] =>
     const known = leaders > own && t >= run.history.window[0] && t <= run.history.window[1];
     return {
       t,
+      end: known ? nextAppend(run, t) : undefined,
       says: `${name} restarts${known ? `. Its Raft log ends at entry ${own}, and the leader's at entry ${leaders}.` : " from the data on its disk."}`,
     };
   });

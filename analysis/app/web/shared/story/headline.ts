@@ -15,7 +15,7 @@ import {
 } from "../run/members";
 import { lineStateAt } from "../run/lines";
 import { isEstimate, meanOf, type Operation, type Run, type TakenWay } from "../run/run";
-import { type Period, periodsAt } from "../run/timeline";
+import { cutOffAt, type Period, periodsAt } from "../run/timeline";
 import { handsOver } from "./faults";
 import { capital, count, figure, list, ms } from "./words";
 
@@ -117,6 +117,12 @@ export const headlineAt = (run: Run, t: number, operation: Operation, ways: Take
     return [
       `${what} get no response.`,
       `The leader ${leader} has a quorum, but no ${operation} reaches a member of it.`,
+    ];
+  const cutOff = cutOffAt(run.timeline, t);
+  if (cutOff.length > 0)
+    return [
+      `${capital(list(cutOff))} cannot reach the leader.`,
+      `For the others, ${kind.toLowerCase()} ${operation} latency is ${ms(mean)}.`,
     ];
   const [phase, reach] = [latest(run.phases, t), reachOf(moment, leader)];
   const inVain = namesOf(

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The narration of log repair: missed entries, overwritten entries, and snapshots.
 import type { Kind } from "../run/history";
-import { leaderOf, momentOf, termAt, type Turn, turnsOf, works } from "../run/members";
+import { INSTANT, leaderOf, momentOf, termAt, type Turn, turnsOf, works } from "../run/members";
 import type { Run } from "../run/run";
 import type { Step } from "./step";
-import { count } from "./words";
 
 const isSnapshot = ({ was, is }: Turn) => is.snapshot > was.snapshot;
 
@@ -13,6 +12,12 @@ export const isOverwritten = (turn: Turn): boolean => {
   return (
     was.up && is.up && was.last > was.commit && !isSnapshot(turn) && termAt(is, was.last) !== termAt(was, was.last)
   );
+};
+
+/** When a member's log grows next, if that is soon. A step about the logs is shown until just before then. */
+export const nextAppend = ({ lives, cluster }: Run, after: number): number => {
+  const soon = turnsOf(lives, ({ t, was, is }) => t > after && t < after + cluster.election_ms && is.last !== was.last);
+  return soon.length > 0 ? Math.min(...soon.map(({ t }) => t)) - INSTANT : after + cluster.election_ms;
 };
 
 const comesBack = ({ was, is }: Turn) => works(is) && (!works(was) || is.apart.length < was.apart.length);
@@ -33,18 +38,20 @@ const catchesUp = (run: Run, back: Turn): Step[] => {
   if (!grows?.is.leader || grows.is.role === "leader" || !works(grows.is) || isSnapshot(grows) || isOverwritten(grows))
     return [];
   if (works(back.was) && !back.was.apart.includes(grows.is.leader)) return []; // it is another one who comes back
-  const moment = momentOf(run.lives, back.t);
-  const goal = moment.get(leaderOf(moment) ?? name)?.last ?? 0;
-  const whole = later.find(({ is }) => is.last >= goal);
-  if (!whole || goal <= grows.was.last || back.t < run.history.window[0] || whole.t > run.history.window[1]) return [];
-  const missed = whole.is.last - grows.was.last;
-  return [
-    {
-      t: sentFor(run, grows, "copy", back.t),
-      says: `${grows.is.leader} sends ${name} the ${missed === 1 ? "entry" : `${count(missed)} entries`} that it missed.`,
-    },
-    { t: whole.t, says: `${name} has caught up with the leader's log.` },
-  ];
+  const lastOfLeader = (t: number) => {
+    const moment = momentOf(run.lives, t);
+    return moment.get(leaderOf(moment) ?? name)?.last ?? 0;
+  };
+  const [begin, end] = run.history.window;
+  if (lastOfLeader(back.t) <= grows.was.last || back.t < begin || grows.t > end) return [];
+  // The leader goes on appending, so a count of entries would soon be wrong.
+  const sends = {
+    t: sentFor(run, grows, "copy", back.t),
+    says: `${grows.is.leader} sends ${name} the entries that it missed, from entry ${grows.was.last + 1} on.`,
+  };
+  const whole = later.find(({ t, is }) => t >= grows.t && t <= end && is.last >= lastOfLeader(t));
+  if (!whole) return [sends];
+  return [sends, { t: whole.t, end: nextAppend(run, whole.t), says: `${name} has caught up with the leader's log.` }];
 };
 
 const replaced = (run: Run, turn: Turn): Step[] => {

@@ -4,9 +4,15 @@ import { html, set } from "../../../shared/dom";
 import { toast } from "../../../shared/look/frame";
 import type { Failure, Review, Score } from "../../../shared/review/review";
 import type { Extras } from "../../../shared/review/table";
-import type { Criteria, Rate } from "../../link/situation";
+import type { Criteria, Rate } from "../../core/work";
 
 export type ChangeCriteria = (more: (before: Criteria) => Criteria) => void;
+
+/** Without those that are switched off. */
+export const usedCriteria = ({ unused = [], objectives, rates }: Criteria = {}): Criteria => ({
+  objectives: unused.includes("objectives") ? undefined : objectives,
+  rates: unused.includes("rates") ? undefined : rates,
+});
 
 const numberField = (label: string, take: (text: string) => void, value = "", placeholder = "–") => {
   const change = () => {
@@ -29,13 +35,17 @@ const numberField = (label: string, take: (text: string) => void, value = "", pl
 export const fieldsOf = ({ layouts }: Review, { objectives, rates }: Criteria, change: ChangeCriteria): Extras => {
   const objective = ({ name, label, more_is_better, ...score }: Score) => {
     const typed = objectives?.[name];
-    const shownUnit = score.values.some(({ text }) => text.endsWith(" s")) ? "s" : score.unit;
-    const [, bound, unit = shownUnit] = (typed || score.objective).split(" ");
+    const [, bound, unit = score.bound_unit] = typed?.split(" ") ?? []; // as `take` has written it
     const take = (text: string) =>
       change((before) => ({
         objectives: { ...before.objectives, [name]: text && `${more_is_better ? ">=" : "<="} ${text} ${unit}` },
       }));
-    const field = numberField(`${label}: objective${unit && ` in ${unit}`}`, take, typed && bound, typed ? "" : bound);
+    const field = numberField(
+      `${label}: objective${unit && ` in ${unit}`}`,
+      take,
+      bound,
+      typed ? "" : score.bound?.toString(),
+    );
     return html("span", {}, more_is_better ? "≥" : "≤", field, unit);
   };
   const rate = ({ name, label }: Failure) => {

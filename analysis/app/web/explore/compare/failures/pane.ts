@@ -4,9 +4,11 @@ import { html, set, write } from "../../../shared/dom";
 import type { Review } from "../../../shared/review/review";
 import { ReviewView } from "../../../shared/review/view";
 import type { Session } from "../../core/session";
-import type { Criteria } from "../../link/situation";
+import { state } from "../../core/state";
+import type { Criteria } from "../../core/work";
 import type { Edits } from "../pair/edits";
-import { type ChangeCriteria, fieldsOf } from "./fields";
+import { pairOf } from "../pair/pairs";
+import { type ChangeCriteria, fieldsOf, usedCriteria } from "./fields";
 import type { Reviewer, ReviewRequest } from "../pair/reviewer";
 
 const RATES_HINT =
@@ -14,7 +16,8 @@ const RATES_HINT =
 
 export class FailuresPane {
   private readonly view = new ReviewView((scenario, settings) => {
-    const click = () => this.session.open({ view: "messages", scenario, settings });
+    // A new document, so that the run replaces neither the cluster nor a side. Its Compare has this review.
+    const click = () => this.session.open({ scenario, settings, compare: pairOf(state.work) });
     return html("button", { class: "framed copier", "data-key": "open", click }, "Open in Cluster");
   });
   private readonly status = html("p", { id: "review-status" });
@@ -38,10 +41,11 @@ export class FailuresPane {
   /** Shows the single failures first. @param shown called for each review that is drawn */
   async run(
     sides: ReviewRequest["sides"],
-    criteria: Criteria,
+    typed: Criteria,
     shown: (review: Review, note: string) => void,
     signal: AbortSignal,
   ): Promise<void> {
+    const criteria = usedCriteria(typed);
     this.boxes.objectives.checked = Boolean(criteria.objectives);
     this.boxes.rates.checked = Boolean(criteria.rates);
     const stage = async (pairs: ReviewRequest["pairs"], noun: string) => {
@@ -71,8 +75,12 @@ export class FailuresPane {
     for (const input of inputs()) if (input !== typing) input.value = input.defaultValue;
   }
 
-  private checkbox(key: keyof Criteria) {
-    const change = () => this.change((before) => ({ [key]: before[key] ? undefined : {} }));
+  private checkbox(key: "objectives" | "rates") {
+    const change = () =>
+      this.change((before) => {
+        const others = (before.unused ?? []).filter((each) => each !== key);
+        return { [key]: before[key] ?? {}, unused: usedCriteria(before)[key] ? [...others, key] : others };
+      });
     return html("input", { type: "checkbox", id: `set-${key}`, change });
   }
 

@@ -3,7 +3,7 @@
 import type { Install } from "../../../shared/chart/installs";
 import type { Cluster } from "../../../shared/run/cluster";
 import type { Timeline } from "../../../shared/run/timeline";
-import type { SideName } from "../../link/situation";
+import type { SideName } from "../../core/work";
 
 export interface NamedSetting {
   path: string; // as `--set` takes it
@@ -41,11 +41,19 @@ export interface Path {
   omitted_ms: number; // the part of the wait for a quorum that the thesis' model leaves out
 }
 
+/** What `etcdlab run` prints. */
+export interface Summary {
+  sentence: string;
+  why: string;
+  leaders?: string[][]; // a table, if the scenario states no leader
+  rows: [label: string, text: string][];
+}
+
 /** One run of a side. */
 export interface Result {
   summary: string; // summary.json
   leader: string; // when the load began
-  outcome: string; // what its faults did; empty without any
+  results: Summary;
   noun: "write" | "read" | "request"; // what the latencies are of
   mean_ms?: number; // with the requests that timed out
   has_timeouts: boolean;

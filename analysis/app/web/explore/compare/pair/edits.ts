@@ -3,10 +3,10 @@
 import type { Change, Link } from "../../../shared/run/cluster";
 import { bySite, nodesIn } from "../../../shared/run/sites";
 import type { Session } from "../../core/session";
-import { complain, state } from "../../core/state";
-import type { Pair, SideName } from "../../link/situation";
+import { state } from "../../core/state";
+import type { Pair, SideName } from "../../core/work";
 import type { Setup } from "./answers";
-import { bothAwaited, otherOf, pairOf, SIDES, withEdit } from "./pairs";
+import { both, bothAwaited, edited, otherOf, pairOf, withPair } from "./pairs";
 import type { Simulations } from "./simulations";
 
 export type Model = "etcd" | "thesis";
@@ -27,8 +27,6 @@ const HELM_INSTALLS = {
 };
 
 export class Edits {
-  private turn: Promise<unknown> = Promise.resolve(); // each edit starts from the result of the one before it
-
   /** @param refused called when an edit was not possible */
   constructor(
     private readonly session: Session,
@@ -37,16 +35,9 @@ export class Edits {
   ) {}
 
   /** Shows another pair. */
-  replace(next: (pair: Pair) => Pair | Promise<Pair>): void {
-    this.turn = this.turn
-      .then(async () => {
-        const compare = await next(pairOf(state.situation));
-        await this.session.open({ ...state.situation, compare });
-      })
-      .catch((error) => {
-        complain(error);
-        this.refused();
-      });
+  async replace(next: (pair: Pair) => Pair | Promise<Pair>): Promise<void> {
+    const done = await this.session.edit(async (work) => withPair(work, await next(pairOf(work)), Boolean(state.lab)));
+    if (!done) this.refused();
   }
 
   rtt(side: SideName, ends: Link["ends"], rtt: string, inBoth: boolean): void {
@@ -117,7 +108,7 @@ export class Edits {
       const scenarios = await bothAwaited(async (side) =>
         this.simulations.changed(pair[side].scenario, changesOf(side, await this.simulations.setup(pair, side))),
       );
-      return SIDES.reduce((next, side) => withEdit(next, side, scenarios[side]), pair);
+      return { ...pair, ...both((side) => edited(pair[side], scenarios[side])) };
     });
   }
 }

@@ -2,7 +2,7 @@
 // The requests that Compare makes of the engine. Answers are kept, so that Undo and the switches need no simulation.
 import type { Change } from "../../../shared/run/cluster";
 import type { Ask } from "../../engine/engines";
-import type { Pair, SideName } from "../../link/situation";
+import type { Pair, SideName } from "../../core/work";
 import { Reviewer } from "./reviewer";
 import type { Finding, Point, Result, Setup, Verdict } from "./answers";
 import { type Both, bothAwaited, SIDES } from "./pairs";
@@ -43,6 +43,10 @@ export class Simulations {
 
   result(pair: Pair, side: SideName, signal: AbortSignal): Promise<Result> {
     return this.once("side", askedSide(pair, side), signal);
+  }
+
+  resultOf(scenario: string, signal: AbortSignal): Promise<Result> {
+    return this.once("side", { scenario }, signal);
   }
 
   /** @param summaries by seed */

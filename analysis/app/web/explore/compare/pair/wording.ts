@@ -3,7 +3,7 @@
 import { measuredText, timeText } from "../../../shared/chart/breakdown";
 import type { Headline } from "../../../shared/story/headline";
 import { capital, count, figure } from "../../../shared/story/words";
-import type { Pair, SideName } from "../../link/situation";
+import type { Pair, SideName } from "../../core/work";
 import type { Result, Setup, Verdict } from "./answers";
 import { differencesOf, settingOf } from "./differences";
 import { type Both, both, SIDES } from "./pairs";
@@ -97,8 +97,7 @@ export const headlineOf = (setups: Both<Setup>, results: Both<Result>, verdict: 
   if (mismatch) return mismatch;
   if (differencesOf(setups).length === 0)
     return ["A and B are the same scenario.", "Edit one of them, or vary a setting."];
-  const outcomes = SIDES.flatMap((side) => (results[side].outcome ? `${side}: ${results[side].outcome}` : []));
-  if (!verdict.only_speed) return [verdict.sentence, [verdict.why, ...outcomes].join(" ").trim()];
+  if (!verdict.only_speed) return [verdict.sentence, verdict.why];
   const speeds = both((side) => speedOf(results[side]) ?? 0);
   const metric = !A.install
     ? `mean ${A.noun} latency`

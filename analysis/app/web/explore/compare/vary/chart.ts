@@ -5,7 +5,7 @@ import { heightsOf, type Scale, scaleOf, ticksOf } from "../../../shared/chart/s
 import { NARROW, type Picture } from "../../../shared/chart/sheet";
 import { label, Row, shortened, widthOf } from "../../../shared/chart/words";
 import { svg } from "../../../shared/dom";
-import type { SideName } from "../../link/situation";
+import type { SideName } from "../../core/work";
 import type { Finding, Metric } from "../pair/answers";
 import { type Both, otherOf } from "../pair/pairs";
 import type { CurvePoint } from "./curves";

@@ -8,7 +8,7 @@ import { toast } from "../../../shared/look/frame";
 import { standaloneSvg } from "../../../shared/look/snapshot";
 import type { Headline } from "../../../shared/story/headline";
 import { complain, state } from "../../core/state";
-import type { Pair, Varied } from "../../link/situation";
+import type { Pair, Varied } from "../../core/work";
 import type { Setup } from "../pair/answers";
 import { differencesOf, readable, settingOf } from "../pair/differences";
 import type { Edits } from "../pair/edits";
@@ -134,7 +134,7 @@ export class VaryPane {
       drawn = performance.now();
       this.shown = { range, metric, curves, crossovers: finding?.crossovers ?? [], titles, sides };
       const [sentence, why] = finding
-        ? sweepHeadline(range, curves, isSame && state.situation.lab ? questionOf(range) : finding)
+        ? sweepHeadline(range, curves, isSame && state.route.lab ? questionOf(range) : finding)
         : ["Simulating the curves…", ""];
       // The curves show one metric, which may hide that another one points the other way.
       const hidden = verdicts.findIndex((each) => each?.verdict === "trade-off");

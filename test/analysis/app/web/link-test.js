@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { deflateSync } from "node:zlib";
 import { test } from "node:test";
-import { fromLink, toLink } from "../../../../analysis/app/web/explore/link/situation";
+import { fromLink, toLink } from "../../../../analysis/app/web/explore/link/link";
 
 // The same numbers at every run (a linear congruential generator, Numerical Recipes' constants).
 let state = 1;

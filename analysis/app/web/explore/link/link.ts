@@ -1,92 +1,31 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What a link holds, and the link: "#1" and zlib's bytes of the JSON. They have a checksum, so that a damaged link is
 // noticed.
-import type { Places } from "../../shared/map/places";
-import type { AdviceQuestion } from "../../shared/run/advice";
+import type { Route } from "../core/route";
+import type { Comparison, SideName, Work } from "../core/work";
 import { fromBase64, through, toBase64 } from "./bytes";
 
-/** Bars that a link of 0.5.0 has pinned next to the current ones. */
-export interface Pinned {
-  operation: string;
-  mean?: number;
-  ways: [client: string, member: string, ms: number][];
-}
-
-export type SideName = "A" | "B";
-
-/** The two scenarios of a comparison, and what is shown of them. A side without a title is named after what differs. */
-export interface Pair extends Record<SideName, { title: string; scenario: string }> {
-  vary?: Varied;
-  failures?: true; // with neither of these two, the breakdown is shown
-  criteria?: Criteria;
-}
-
-/** What has been typed for a review, by the name of a score or a failure. A missing record has no fields. */
-export interface Criteria {
-  objectives?: Record<string, string>; // "<= 5 s", or empty
-  rates?: Record<string, Rate>;
-}
-
-export interface Rate {
-  perYear?: string;
-  minutes?: string; // until the repair
-}
-
-/** What is left out or does not fit the scenarios gets a default. */
-export interface Varied {
-  setting?: string; // its path
-  from?: number;
-  to?: number;
-  metric?: string;
-}
-
-export interface Situation {
-  scenario?: string; // its text, as typed; none: see starts.ts
-  settings?: string[]; // as `--set` takes them; they become part of the scenario when it is opened
-  places?: Places; // of nodes on the map
-  at?: number; // the moment on screen
-  pinned?: Pinned;
-  stopped?: Record<string, Record<string, object> | undefined>; // transfers that are switched off, by link and name
-  lab?: string; // these six are names
-  topic?: string;
-  lecture?: string;
-  lesson?: string;
-  story?: string;
-  table?: string;
-  part?: string; // of the lecture
-  present?: string; // any: for a projector, and at rest
-  view?: "compare" | "learn" | "sites" | "messages"; // none: sites for a table, else the cluster's messages
+/** Any part of a document and a route, or the names from which opener.ts makes them. */
+export interface Link extends Partial<Work>, Omit<Route, "view"> {
+  view?: Route["view"] | "messages"; // the last one is the cluster view
   example?: string; // the name of one in examples.ts
-  title?: string; // of an example of a failure
-  compare?: Pair; // also while one of its sides is open in the cluster view
-  side?: SideName; // that side
-  sites?: AdviceQuestion;
+  settings?: string[]; // as `--set` takes them; they become part of the scenario
+  table?: string; // the name of one in tables.ts
   choice?: string; // the placement; none: the best
   leads?: string; // the site that leads at first; none: the best
   lost?: string; // the site whose power is cut
-  [more: string]: unknown; // of newer pages; kept
+  compare?: Comparison & { failures?: true }; // as 0.7.0 names that pane
+  side?: SideName; // in links of 0.6.0 and 0.7.0: the side that is the cluster
 }
 
-/** The tab that shows a situation. Lessons are shown in the cluster view or the view of sites. */
-export type View = "cluster" | "compare" | "sites" | "learn";
-
-export const viewOf = ({ view }: Situation): View =>
-  view === "compare" || view === "learn" || view === "sites" ? view : "cluster";
-
-/** Whether a situation's view plays a run. */
-export const playsRun = (situation: Situation): boolean => ["cluster", "sites"].includes(viewOf(situation));
-
-const isPair = ({ A, B, vary, criteria }: Pair) =>
+const isComparison = ({ A, B, vary, criteria }: Comparison) =>
   [
-    A.title,
-    A.scenario,
-    B.title,
-    B.scenario,
+    ...[A, B].flatMap((side) => [side?.title ?? "", side?.scenario ?? ""]),
     ...Object.values(criteria?.objectives ?? {}),
     ...Object.values(criteria?.rates ?? {}).flatMap(Object.values),
   ].every((text) => typeof text === "string") && [vary?.from ?? 0, vary?.to ?? 0].every(Number.isFinite);
 
-const isSituation = (value: unknown): value is Situation => {
+const isLink = (value: unknown): value is Link => {
   if (typeof value !== "object" || value === null) return false;
   const {
     scenario = "",
@@ -100,7 +39,7 @@ const isSituation = (value: unknown): value is Situation => {
     story = "",
     topic = "",
     lecture = "",
-  } = value as Situation;
+  } = value as Link;
   return (
     Array.isArray(settings) &&
     [scenario, lab, lesson, story, topic, lecture, ...settings].every((text) => typeof text === "string") &&
@@ -108,20 +47,20 @@ const isSituation = (value: unknown): value is Situation => {
     at >= 0 &&
     typeof places === "object" &&
     Object.values(places).every((spot) => Number.isFinite(spot?.x) && Number.isFinite(spot?.y)) &&
-    (!compare || isPair(compare)) &&
+    (!compare || isComparison(compare)) &&
     (!pinned || (Number.isFinite(pinned.mean ?? 0) && pinned.ways.every(([, , ms]) => Number.isFinite(ms))))
   );
 };
 
 /** A link that people can write: "story=partition&at=5.2", with seconds. */
-const named = (text: string): Situation => {
+const named = (text: string): Link => {
   const { at, ...names } = Object.fromEntries(new URLSearchParams(text.replace(/\W+$/, "")));
   return at ? { ...names, at: Number(at.replace(",", ".").replace(/s$/, "")) * 1000 } : names;
 };
 
 /** What stands in a link after "#". */
-export const toLink = async (situation: Situation): Promise<string> => {
-  const packed = await through(new CompressionStream("deflate"), JSON.stringify(situation)).arrayBuffer();
+export const toLink = async (content: Link): Promise<string> => {
+  const packed = await through(new CompressionStream("deflate"), JSON.stringify(content)).arrayBuffer();
   return `1${toBase64(new Uint8Array(packed)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
 };
 
@@ -146,17 +85,17 @@ const unpack = async (letters: string): Promise<string> => {
  * Reads what stands after "#". Line breaks and marks of quotations in it, and what chats add to its end, do no harm.
  * @throws Error with a sentence for the page
  */
-export const fromLink = async (link: string): Promise<Situation> => {
+export const fromLink = async (link: string): Promise<Link> => {
   if (link === "") return {};
   try {
     const text = decode(link);
     if (/^[\s{/]/.test(text)) return { scenario: text.replace(/\}[).,;:!?>\]"']+$/, "}") }; // a link of 0.4.0
     const [, format, letters] = text.replace(/[\s>\u00ad\u200b-\u200f\u2060]/g, "").match(/^#?(\d)([\w-]*)/) ?? [];
-    const situation =
+    const content =
       format === "1"
         ? JSON.parse(await unpack(letters))
         : /^(view|example|lab|lesson|story|topic|lecture|table|at)=/.test(text) && named(text);
-    if (isSituation(situation)) return situation;
+    if (isLink(content)) return content;
   } catch {
     // Cut off, or changed.
   }

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// Finds the user's cluster among the placements of a table. Explorer describes the request.
+//
+// The cluster has the last word: its RTTs replace those of the table, and its members, API servers
+// and hardware become the question that the other placements answer. Whatever agrees with the cluster
+// stays as it was asked, so an unchanged placement gets the advice of `etcdlab advise`.
+#pragma once
+
+#include "analysis/app/server/page-watch.h"
+
+#include <nlohmann/json.hpp>
+
+namespace etcdlab::app
+{
+
+/// @throws InputError with the reason why the cluster is no placement, such as that it has no sites
+nlohmann::ordered_json PlacementAnswer(const nlohmann::json& question, PageWatch& watch);
+
+} // namespace etcdlab::app

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-2.0-only
+// The labs' tasks, the cluster with which each begins, and what each lets its student do.
+import { state } from "../core/state";
+import type { Ask } from "../engine/engines";
+import { type Course, keyOf } from "./course";
+import type { Task } from "./task";
+import { checkedScenario } from "./worksheet";
+
+export class Labs {
+  private readonly known = new Map<string, Task>();
+
+  constructor(
+    private readonly ask: Ask,
+    private readonly course: Course,
+  ) {}
+
+  /** @param name or a number. On the page of an assigned lab, every name means that lab */
+  async task(name: string): Promise<Task> {
+    const task = this.course.task ?? this.known.get(name) ?? (await this.ask<Task>("lab", { lab: name }));
+    this.known.set(task.name, task);
+    return task;
+  }
+
+  /** The key of the document in which the student works. */
+  keyOfCluster({ name }: Task): string {
+    return `${keyOf(this.course, { kind: "lab", name })} cluster`;
+  }
+
+  /** Up to 0.7.0, a student's cluster was saved only with their answers. */
+  startOf(task: Task): string {
+    return checkedScenario(this.course, task.name) ?? task.scenario;
+  }
+}
+
+/** Whether a control for a setting is offered. A lab that grades the cluster offers only what its task needs. */
+export const isOffered = (path: string): boolean => {
+  const { may_change = [], may_try = [] } = state.lab ?? {};
+  return may_change.length === 0 || [...may_change, ...may_try].some((each) => `${path}.`.startsWith(`${each}.`));
+};
