@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The catalogue of lessons, the progress that it shows, stories and challenges."""
+import re
+
 from course import LABS, Student
 from places import OnProgram
 from selenium.webdriver import ActionChains, Keys
@@ -80,6 +82,31 @@ class CatalogueOnProgram(OnProgram, Student):
                 self.assertEqual(round(step), faults[0]["start"], self.text("#task h2"))
                 self.assertLess(step - now, 500)
         self.assertEqual((len(starts), starts.count(0)), (11, 2))  # the write and the read have no fault
+
+    def test_what_stories_say_about_the_logs_is_in_the_picture(self):
+        def last_entries():
+            members, entries = self.texts("#entries th"), self.texts("#entries small")
+            return {member: int(entry.removeprefix("entry ")) for member, entry in zip(members, entries, strict=True)}
+
+        checked = set()
+        for story in ("write", "election", "split-vote", "partition", "snapshot", "proxy"):
+            self.open(f"story={story}")
+            while self.find("#next").get_attribute("aria-disabled") == "false":
+                before = self.state("now")
+                self.press("#next")
+                self.wait(lambda: self.state("now") > before and not self.state("busy"))
+                says, last = self.text("#says"), last_entries()
+                if found := re.match(r"(e\d) has caught up", says):
+                    self.assertEqual(last[found[1]], max(last.values()), (story, says))
+                    checked.add("caught up")
+                elif found := re.match(r"(e\d) restarts. Its Raft log ends at entry (\d+).* at entry (\d+)", says):
+                    self.assertEqual((last[found[1]], max(last.values())), (int(found[2]), int(found[3])), story)
+                    checked.add("restart")
+                elif found := re.search(r"sends (e\d) the entries that it missed, from entry (\d+)", says):
+                    self.assertGreaterEqual(last[found[1]], int(found[2]) - 1, story)
+                    checked.add("missed")
+        self.assertEqual(len(checked), 3)
+        self.assertIn("keeps asking each member for its status", self.text("#task"))
 
     def test_a_link_starts_at_the_event_unless_it_has_a_time(self):
         for link, now in (("story=partition", 3500), ("story=partition&at=5.2", 5200), ("story=partition&at=0", 0)):

@@ -184,6 +184,43 @@ class Compare(Comparing):
         self.open("view=learn")
         self.assertNotIn("<script", self.saved(self.pick, "#export", "Report").decode())
 
+    def test_any_text_is_the_name_of_a_site(self):
+        self.open("")
+        self.paste('"US East (N. Virginia)","Frankfurt, DE",90\n"US East (N. Virginia)",DC #1,20\n'
+                   '"Frankfurt, DE",DC #1,80\n')
+        self.wait(lambda: "Found 3 sites" in self.text("#read"))
+        self.change(self.press, "#use")
+        self.compared(self.press, "#to-sizes")
+        self.assertEqual(self.texts(".side h2 button"), ["3 members", "5 members"])
+        self.compared(self.press, "#side-A [data-key='add US East (N. Virginia)']")
+        members = json.loads(self.state("work.compare.A.scenario"))["topology"]["members"]
+        self.assertEqual(members, ["US-East-N-Virginia1", "Frankfurt-DE1", "DC-1-1", "US-East-N-Virginia2"])
+
+    def test_both_views_have_the_rows_of_run(self):
+        scenario = {"extends": "stacked", "leader": None, "faults": [{"at": "3s", "type": "crash", "target": "e2"}]}
+        with tempfile.TemporaryDirectory() as directory:
+            pathlib.Path(directory, "A.json").write_text(json.dumps(scenario), encoding="utf-8")
+            printed = subprocess.check_output([PROGRAM, "run", "A.json"], cwd=directory, encoding="utf-8")
+        printed = " ".join(printed.split())
+
+        def assert_rows(within):
+            rows = self.wait(lambda: self.texts(f"{within} dd"))
+            cells = self.browser.execute_script("""return [...document.querySelectorAll(arguments[0])]
+                .map((row) => [...row.cells].map((cell) => cell.textContent).join(" "))""", f"{within} tr")
+            self.assertRegex(cells[0], r"^Leader mean( e\d){3}$")
+            for text in rows + cells:
+                self.assertIn(" ".join(text.split()), printed)
+
+        self.open_scenario(scenario)
+        self.go(8000)
+        self.assertEqual((self.text("#headline"), self.bars()["e2"]),
+                         ("API server e2 cannot reach the leader.", "crashed"))
+        self.browser.execute_script("document.getElementById('summary').scrollIntoView()")
+        assert_rows("#summary")
+        self.compared(self.press, "#pin")
+        for side in "AB":
+            assert_rows(f"#summaries .side-{side}")
+
     def paste_three_sites(self):
         self.open("")
         self.headline()

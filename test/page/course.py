@@ -37,6 +37,7 @@ class Student(Page):
         return self.texts("#worksheet .feedback")
 
     def assert_all_points(self):
+        self.reload()  # which must lose neither the answers nor the cluster
         self.check()
         self.assertEqual(self.texts("#worksheet li:not(.right)"), [])
 

@@ -7,6 +7,7 @@ from page import Page
 from places import OnFile, OnProgram, PROGRAM, ROOT
 
 LOG = ROOT / "test/analysis/real/import/logs/3.4-disk-stall.log"
+OTHER_LOG = LOG.with_name("3.5-lossy-link.log")
 
 
 class Evidence:
@@ -14,7 +15,8 @@ class Evidence:
         self.open()
         self.press("#to-evidence")
         with tempfile.TemporaryDirectory() as directory, open(f"{directory}/etcd.log", "w", encoding="utf-8") as log:
-            log.write(LOG.read_text(encoding="utf-8") + f'{{"caller":"a","msg":"{"x" * 1000}"}}\n' * 5000)
+            padding = "{" + '"a":"b",' * 125 + '"caller":"a","msg":"x"}\n'  # JSON escapes half of it
+            log.write(LOG.read_text(encoding="utf-8") + padding * 9000)
             log.flush()
             printed = subprocess.run([PROGRAM, "import", log.name], cwd=directory, check=True,
                                      capture_output=True, text=True)
@@ -39,6 +41,24 @@ class Evidence:
         self.press("#leave-evidence")
         self.paste(",a,b,c\na,,7,9\nb,,,5\n")
         self.assertIn("Found 3 sites", self.wait(lambda: self.text("#read")))
+
+    def test_the_engine_decides_what_a_paste_is(self):
+        self.open()
+        self.paste("| site | Rome | Nice |\n|---|---|---|\n| Rome | | 12 |\n| Nice | 12 | |\n")
+        self.assertIn("Found 2 sites", self.wait(lambda: self.text("#read")))
+        self.press("#leave")
+        self.change(self.paste, "extends: lan\nmember: {election_timeout: 2s}\n")
+        self.assertEqual(self.state("run.cluster.election_ms"), 2000)
+
+    def test_the_logs_of_two_clusters_are_not_merged(self):
+        self.open()
+        self.press("#to-evidence")
+        self.find("#evidence-files").send_keys(str(LOG))
+        self.wait(lambda: self.text("#evidence-verdict"))
+        self.find("#evidence-files").send_keys(str(OTHER_LOG))
+        self.wait(lambda: f"another cluster: {LOG.name}" in self.text("#findings"))
+        self.change(self.press, "#open-cluster")
+        self.assertEqual(self.state("run.cluster.nodes.filter((node) => node.member).length"), 3)
 
 
 class EvidenceOnFile(Evidence, OnFile, Page):

@@ -39,15 +39,11 @@ class Links:
         self.change(self.apply, CHANGED)
         link, bars = self.address_bar(), self.bars()
         self.assertLess(len(link.split("#")[1]), 300)
-        with browsers.started("chromium") as other:  # Firefox' links, too
-            self.browser, own = other, self.browser
-            try:
-                other.get(link)
-                self.wait_until_simulated()
-                self.assertEqual(self.scenario(), CHANGED)
-                self.assertEqual(self.bars(), bars)
-            finally:
-                self.browser = own
+        with browsers.started("chromium") as other, self.using(other):  # Firefox' links, too
+            other.get(link)
+            self.wait_until_simulated()
+            self.assertEqual(self.scenario(), CHANGED)
+            self.assertEqual(self.bars(), bars)
 
     def test_what_newer_pages_add_is_kept(self):
         self.open(packed({"scenario": json.dumps(CHANGED), "places": {"e1": {"x": 100, "y": 50}}, "mood": ["good"]}))

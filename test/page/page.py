@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What tests do with the page, as a reader would."""
+import contextlib
 import json
 import unittest
 import urllib.parse
@@ -34,8 +35,9 @@ class Page(unittest.TestCase):
     def forget(self, kind):
         """Remove what the web app has saved under names that begin like this."""
         self.browser.execute_script("""
-            for (const key of location.protocol.match(/http|file/) ? Object.keys(localStorage) : [])
-              if (key.startsWith(`etcdlab ${arguments[0]}`)) localStorage.removeItem(key);""", kind)
+            for (const storage of location.protocol.match(/http|file/) ? [localStorage, sessionStorage] : [])
+              for (const key of Object.keys(storage))
+                if (key.startsWith(`etcdlab ${arguments[0]}`)) storage.removeItem(key);""", kind)
 
     def open(self, link="view=messages"):
         """Visit the web app, by default in the cluster view, as a user who has saved no clusters."""
@@ -51,6 +53,16 @@ class Page(unittest.TestCase):
     def reload(self):
         self.browser.refresh()
         self.wait_until_simulated()
+
+    @contextlib.contextmanager
+    def using(self, browser):
+        """Act in another browser."""
+        own = self.browser, self.hand
+        self.browser, self.hand = browser, hands.hand(browser, "mouse")
+        try:
+            yield
+        finally:
+            self.browser, self.hand = own
 
     def tab(self, view):
         self.press(f"#tabs [data-key={view}]")

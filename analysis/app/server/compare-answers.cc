@@ -107,7 +107,7 @@ WarningsJson(const Summary& run)
 OrderedJson
 SummaryRowsJson(const report::ReportedRun& run)
 {
-    const auto document = report::RunDocument(run.summary, run.requests);
+    const auto document = report::RunDocument(run.summary, run.requests, false);
     OrderedJson json = {{"sentence", document.headline.sentence},
                         {"why", document.headline.why},
                         {"rows", OrderedJson::array()}};

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Random tables of RTTs, through the requests that the web app makes of them.
+#include "analysis/app/server/advice-answer.h"
 #include "analysis/app/server/cluster-answers.h"
 #include "analysis/app/server/compare-answers.h"
 #include "analysis/app/server/simulated-answers.h"

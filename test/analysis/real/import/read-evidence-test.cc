@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Inputs as people paste them: each is recognized by its content, whatever surrounds it.
+#include "analysis/real/import/identify-members.h"
 #include "analysis/real/import/imported-cluster.h"
 #include "analysis/real/import/log-collector.h"
 #include "helper/scenario/read-scenario.h"
@@ -33,6 +34,21 @@ MembersOfPaste(const std::string& text)
 {
     const auto scenario = ImportCluster(EvidenceIn(text), "c.json").scenario;
     return scenario.at("topology").at("members").dump() + scenario.value("leader", "");
+}
+
+TEST(LogOutput, OfClustersWithoutACommonMemberIsRefused)
+{
+    const auto log = [](char self, char former, char leader) {
+        return fmt::format(
+            "2025-01-02 03:04:05.000000 I | raft: raft.node: {0}{0}01 changed leader "
+            "from {1}{1}01 to {2}{2}01 at term 3\n",
+            self,
+            former,
+            leader);
+    };
+    EXPECT_THROW(EvidenceIn(log('a', 'b', 'c') + log('d', 'e', 'f')), SeveralClusters);
+    EXPECT_EQ(EvidenceIn(log('a', 'b', 'c') + log('d', 'e', 'c')).listed.size(), 5U);
+    EXPECT_EQ(EvidenceIn(log('a', 'b', 'a') + log('d', 'e', 'd')).listed.size(), 5U); // excerpts
 }
 
 TEST(LogOutput, IsReadInEveryFormatAndBehindEveryPrefix)

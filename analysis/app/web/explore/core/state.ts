@@ -80,11 +80,13 @@ export const watch = (of: () => unknown[], draw: () => void): void => {
 };
 
 /** The same for parts that show a run. A new run and a new size count as changes. */
-export const watchRun = (of: (shown: Shown) => unknown[], draw: (shown: Shown) => void): void =>
+export const watchRun = (of: (shown: Shown) => unknown[], draw: (shown: Shown) => void): void => {
+  const isShown = () => state.run && playsRun(state.route) && state.unplaced === undefined;
   watch(
-    () => (state.run && playsRun(state.route) ? [state.run, state.size, ...of(state as Shown)] : []),
-    () => state.run && playsRun(state.route) && draw(state as Shown),
+    () => (isShown() ? [state.run, state.size, ...of(state as Shown)] : []),
+    () => isShown() && draw(state as Shown),
   );
+};
 
 /** The same for parts that the view of sites does not have. */
 export const watchCluster = (of: (shown: Shown) => unknown[], draw: (shown: Shown) => void): void =>

@@ -26,9 +26,22 @@ export class Labs {
     return `${keyOf(this.course, { kind: "lab", name })} cluster`;
   }
 
-  /** Up to 0.7.0, a student's cluster was saved only with their answers. */
-  startOf(task: Task): string {
-    return checkedScenario(this.course, task.name) ?? task.scenario;
+  /**
+   * Up to 0.7.0, a student's cluster was saved only with their answers. Defaults have changed since, so the settings
+   * that the student may change are carried over to today's given cluster.
+   */
+  async startOf({ name, scenario, may_change }: Task): Promise<string> {
+    const saved = checkedScenario(this.course, name);
+    if (saved === undefined) return scenario;
+    try {
+      const changes = may_change.flatMap((path) => {
+        const value = path.split(".").reduce((at, key) => at?.[key], JSON.parse(saved));
+        return value === undefined ? [] : { do: "set", path, value: JSON.stringify(value) };
+      });
+      return (await this.ask<{ scenario: string }>("change", { scenario, changes })).scenario;
+    } catch {
+      return saved; // It was typed as YAML, or has a mistake.
+    }
   }
 }
 

@@ -95,7 +95,8 @@ export class Opener {
   private async lab(link: Link, name: string): Promise<Opened> {
     const task = await this.labs.task(name);
     const key = this.labs.keyOfCluster(task);
-    if (!this.works.read(key)) this.works.put(key, { view: "cluster", work: { scenario: this.labs.startOf(task) } });
+    if (!this.works.read(key))
+      this.works.put(key, { view: "cluster", work: { scenario: await this.labs.startOf(task) } });
     return { key, route: { view: viewOf(link) ?? "cluster", at: link.at, present: link.present, lab: task.name } };
   }
 

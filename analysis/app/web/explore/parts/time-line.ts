@@ -30,6 +30,9 @@ const SIGNS: Partial<Record<Effect, [string, string?]>> = {
   "removes-member": ["−"],
 };
 
+/** The width of a mark, in px. The end of a short fault moves aside, so that its start can be pressed. */
+const MARK_WIDTH = 24;
+
 const marksOf = (
   session: Session,
   run: Run,
@@ -41,11 +44,12 @@ const marksOf = (
     if (!sign || t === undefined || t < 0 || t > run.history.until) return [];
     const isFixed = fault === undefined || !isOffered(`faults.${type}`);
     const title = `${ends ? "End" : "Start"} of the fault "${type}" (${target}) at ${seconds(t, 2)}.${isFixed ? "" : " Drag to move it, or press to remove it."}`;
+    const left = Math.max(plot.xOf(t), plot.xOf(start) + ends * MARK_WIDTH * zoom());
     const mark = html(
       "button",
       {
         class: ends || !lasts ? "event heals" : "event",
-        style: `left:${plot.xOf(t)}px;top:${plot.yOf(members[0] ?? target)}px`,
+        style: `left:${left}px;top:${plot.yOf(members[0] ?? target)}px`,
         title,
         "aria-label": title,
         "aria-describedby": "moving",
@@ -64,7 +68,7 @@ const marksOf = (
       const to = clamp(t + dx / (plot.xOf(1) - plot.xOf(0)), ends ? start + 1 : 0, run.history.until);
       mark.style.left = `${plot.xOf(to)}px`;
       if (dropped && !(await session.change([{ do: ends ? "end-fault" : "move-fault", fault, at: timeText(run, to) }])))
-        mark.style.left = `${plot.xOf(t)}px`;
+        mark.style.left = `${left}px`;
     });
     return mark;
   });

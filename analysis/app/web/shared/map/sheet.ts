@@ -16,7 +16,7 @@ export const sheetOf = (map: HTMLElement): Sheet => {
   const [width, height, by] = [map.clientWidth, map.clientHeight, zoom()];
   const node = Number.parseFloat(getComputedStyle(map).getPropertyValue("--member")) * 16 * by;
   const title = map.classList.contains("has-sites") ? 20 : 0;
-  const [side, top, bottom] = (isNarrow() ? [22, 10 + title, 56 + title] : [46, 22 + title, 72]).map(
+  const [side, top, bottom] = (isNarrow() ? [22, 10 + title, 66 + title] : [46, 22 + title, 72]).map(
     (edge) => node / 2 + edge * by,
   );
   const turned = ({ x, y }: Spot) => (height > width * 1.15 ? { x: y, y: x } : { x, y });
