@@ -129,5 +129,5 @@ class MovingStudentsOnProgram(OnProgram, Student):
         self.open("lab=07-timers")
         self.press("#play")
         self.wait(lambda: self.state("now") > 500)
-        requests = self.browser.execute_script("return performance.getEntriesByType('resource').map(({ name }) => name)")
+        requests = self.browser.execute_script("return performance.getEntriesByType('resource').map((r) => r.name)")
         self.assertEqual(sum(name.endswith("/history") for name in requests), 1)

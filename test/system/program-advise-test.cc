@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // etcdlab advise as people use it.
-#include "analysis/app/server/simulated-answers.h"
+#include "analysis/app/server/advice-answer.h"
 #include "analysis/results/availability.h"
 #include "test/system/program-fixture.h"
 #include "test/system/runs.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Questions about clusters that take no simulation.
+#include "analysis/app/server/advice-answer.h"
 #include "analysis/app/server/cluster-answers.h"
 #include "analysis/app/server/page-watch.h"
 #include "analysis/app/server/simulated-answers.h"

@@ -59,10 +59,11 @@ export class Works {
 
   /** Adds a document, or changes one without a step for Undo. */
   put(key: string, snapshot: Snapshot, isEdit = false): void {
-    const before = this.read(key);
-    const saved: Saved = { ...snapshot, revision: (before?.revision ?? 0) + 1, time: Date.now(), start: this.start };
+    const isKept = !key.startsWith("scene ") && (isEdit || inBrowser.load(key) !== undefined);
+    const revision = isKept ? (this.read(key)?.revision ?? 0) + 1 : 0;
+    const saved: Saved = { ...snapshot, revision, time: Date.now(), start: this.start };
     inTab.save(key, saved);
-    if (!key.startsWith("scene ") && (isEdit || inBrowser.load(key))) inBrowser.save(key, saved);
+    if (isKept) inBrowser.save(key, saved);
   }
 
   edit(key: string, before: Snapshot, after: Snapshot): void {

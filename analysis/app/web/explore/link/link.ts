@@ -95,6 +95,8 @@ export const fromLink = async (link: string): Promise<Link> => {
       format === "1"
         ? JSON.parse(await unpack(letters))
         : /^(view|example|lab|lesson|story|topic|lecture|table|at)=/.test(text) && named(text);
+    // Up to 0.7.0, a link to the opening comparison held nothing else.
+    if (format === "1" && JSON.stringify(content) === '{"view":"compare"}') return { example: "proxy" };
     if (isLink(content)) return content;
   } catch {
     // Cut off, or changed.
