@@ -128,8 +128,9 @@ class ClassPageOnFile(OnFile, Comparing, Student):
         self.assertNotEqual(bens["links"], own["links"])
         address = "#" + self.browser.current_url.split("#")[1]
 
-        self.student = "Zoë Lee"
-        self.reload()  # at the same computer
+        self.press("#sign-out")
+        self.find("#sign-in input").send_keys("Zoë Lee", Keys.ENTER)
+        self.wait_until_simulated()
         self.assertEqual(self.scenario(), own)
         self.browser.back()
         self.wait(lambda: self.state("route.view") == "cluster")
@@ -144,7 +145,8 @@ class ClassPageOnFile(OnFile, Comparing, Student):
     def test_an_exam_has_no_hints_cannot_be_graded_and_asks_before_an_empty_sheet_is_saved(self):
         self.assign("16", "--exam", "--word", "marzipan")
         lab = json.loads((ROOT / "scenarios/labs/16-decision/lab.json").read_text(encoding="utf-8"))
-        secrets = [hint for hint in lab["hints"] if isinstance(hint, str)] + [mark["because"] for mark in lab["marks"]]
+        secrets = [hint for hint in lab["hints"] if isinstance(hint, str)] + [
+            mark["because"] for mark in lab["marks"] if "because" in mark]
         page = (self.room / "lab.html").read_bytes()
         engine = gzip.decompress(base64.b64decode(re.search(rb'id="engine-wasm">([^<]*)', page)[1]))
         for secret in secrets:

@@ -192,9 +192,10 @@ class Compare(Comparing):
         self.change(self.press, "#use")
         self.compared(self.press, "#to-sizes")
         self.assertEqual(self.texts(".side h2 button"), ["3 members", "5 members"])
-        self.compared(self.press, "#side-A [data-key='add US East (N. Virginia)']")
-        members = json.loads(self.state("work.compare.A.scenario"))["topology"]["members"]
-        self.assertEqual(members, ["US-East-N-Virginia1", "Frankfurt-DE1", "DC-1-1", "US-East-N-Virginia2"])
+        self.compared(self.press, "#side-B [data-key='add US East (N. Virginia)']")
+        members = json.loads(self.state("work.compare.B.scenario"))["topology"]["members"]
+        self.assertEqual(len(members), 6)
+        self.assertLess({"US-East-N-Virginia1", "US-East-N-Virginia2", "Frankfurt-DE1", "DC-1-1"}, set(members))
 
     def test_both_views_have_the_rows_of_run(self):
         scenario = {"extends": "stacked", "leader": None, "faults": [{"at": "3s", "type": "crash", "target": "e2"}]}

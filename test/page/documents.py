@@ -52,25 +52,30 @@ class Documents(Comparing):
         self.tab("sites")
         self.assertEqual(sorted(self.texts("#site-trips b")), ["40", "42", "5"])
         self.assertEqual(self.texts(".site:has(.api) strong"), ["dc1", "dc2"])
-        self.tab("compare")
-        self.headline()
-        self.assertEqual(self.find("#side-A [data-key='dc1 dc2']").get_property("value"), "5")
+        self.assertEqual(sorted(self.state("placement.question")), ["api_servers", "table"])
+        self.compared(self.press, "#to-sizes")
+        self.assertEqual(self.find("#side-B [data-key='dc1 dc2']").get_property("value"), "5")
+        self.compared(self.type, "#side-A [data-key='dc1 dc2']", "7", Keys.ENTER)
+        self.tab("cluster")
+        self.assertEqual(self.find("#map [data-key='e1 e2']").get_property("value"), "7")
 
     def test_regions_shows_a_cluster_that_its_table_would_not_choose_with_its_own_disks(self):
         sites = {"a": ["x", "y"], "b": ["z"]}
         scenario = {"topology": {"type": "stacked", "members": ["x", "y", "z"], "sites": sites}, "leader": "x",
-                    "links": {"a-b": {"rtt": "30ms"}, "a-a": {"rtt": "1ms"}}, "client": {"tls": False},
+                    "links": {"a-b": {"rtt": "30ms"}}, "default_link": {"rtt": "1ms", "jitter": "1us"},
                     "member": {"disk": "ideal", "cpu": "ideal"}, "workload": {"rate": "10/s", "count": 30}}
         table = ",a,b,c\na,,10,10\nb,,,10\n"
         self.open(packed({"view": "sites", "sites": {"table": table}, "scenario": json.dumps(scenario)}))
         self.assertEqual(self.text("#headline"), "Placing them in 2 × a and b is less fault-tolerant.")
         # With the leader in a: 1 ms for the quorum, after 0, 1 and 30 ms to the leader.
         self.assertAlmostEqual(self.state("advice.choices.at(-1).leaders.a.mean_ms"), 1 + 31 / 3, delta=0.1)
-        self.assertIn("ignore your cluster's settings for client", self.text("#remarks"))
+        self.assertIn("ignore your cluster's link rates, loss and jitter", self.text("#remarks"))
         self.assertEqual(self.scenario(), scenario)
         self.change(self.press, ".choice:first-child")
         self.assertEqual(self.state("run.cluster.settings['member.disk'].value"), "ideal")
+        self.assertEqual(self.scenario()["workload"], scenario["workload"])
         self.assertIn("30", self.texts("#site-trips b"))
+        self.assertIn("could not keep", self.text("#toast"))
 
     def test_share_and_save_wait(self):
         self.open()
@@ -165,6 +170,8 @@ class Documents(Comparing):
         self.browser.close()
         self.browser.switch_to.window(first)
         self.wait(lambda: self.bars() == EDITED_BARS | {"e3": "330 ms"})
+        self.change(self.press, "#undo")
+        self.assertEqual(self.bars(), EDITED_BARS)
 
     def test_without_storage_it_says_so_once_and_the_address_has_the_work(self):
         self.open()

@@ -58,14 +58,14 @@ AnswerQuestion(const std::string& path, const nlohmann::json& question, PageWatc
 {
     using Answerer = OrderedJson (*)(const nlohmann::json&, PageWatch&);
     static const std::map<std::string, Answerer> answerers = {
-        {"explain", ExplainAnswer},     {"cluster", ClusterAnswer},    {"change", ChangeAnswer},
-        {"simulate", SimulateAnswer},   {"history", HistoryAnswer},    {"results", ResultsAnswer},
-        {"film", FilmAnswer},           {"advise", AdviseAnswer},      {"setup", SetupAnswer},
-        {"side", SideAnswer},           {"verdict", VerdictAnswer},    {"curves", CurvesAnswer},
-        {"point", PointAnswer},         {"report", ReportAnswer},      {"review", ReviewAnswer},
-        {"trials", TrialsAnswer},       {"import", ImportAnswer},      {"lab", LabAnswer},
-        {"student", StudentAnswer},     {"rules", RulesAnswer},        {"check", CheckAnswer},
-        {"placement", PlacementAnswer}, {"recognize", RecognizeAnswer}};
+        {"explain", ExplainAnswer},     {"cluster", ClusterAnswer}, {"change", ChangeAnswer},
+        {"simulate", SimulateAnswer},   {"history", HistoryAnswer}, {"results", ResultsAnswer},
+        {"film", FilmAnswer},           {"advise", AdviseAnswer},   {"setup", SetupAnswer},
+        {"side", SideAnswer},           {"verdict", VerdictAnswer}, {"curves", CurvesAnswer},
+        {"point", PointAnswer},         {"report", ReportAnswer},   {"review", ReviewAnswer},
+        {"trials", TrialsAnswer},       {"import", ImportAnswer},   {"lab", LabAnswer},
+        {"student", StudentAnswer},     {"rules", RulesAnswer},     {"check", CheckAnswer},
+        {"placement", PlacementAnswer}, {"move", MoveAnswer},       {"recognize", RecognizeAnswer}};
     const auto answerer = answerers.find(path);
     if (answerer == answerers.end())
     {

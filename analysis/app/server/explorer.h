@@ -26,6 +26,7 @@ namespace etcdlab::app
  * | film | `of`: "slowest", "first" or "leader-loss" | a film (film.h) |
  * | advise | no `scenario`, but `AdviceQuestion`, `simulate`, `also`: choices' names, and `placed`: the members' sites of one more choice | `Advice` (web/shared/run/advice.ts), also as each partial answer; with `report`, `html` |
  * | placement | `sites`: an `AdviceQuestion`, if there is one | `Placement` (web/shared/run/advice.ts) |
+ * | move | `onto`: the scenario of a placement | `scenario`, and what it has `dropped` |
  * | setup | `settings`, as for `--set` | `Setup` (web/explore/compare/pair/answers.ts) |
  * | side | `settings` | `Result` (likewise) |
  * | point | `settings` | `Point` (likewise) |

@@ -7,6 +7,7 @@
 #include "analysis/app/server/request.h"
 #include "analysis/output/text.h"
 #include "helper/scenario/document.h"
+#include "helper/scenario/layers.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
@@ -121,49 +122,80 @@ TakeRtts(Json& asked, const RttMatrix& cluster)
     }
 }
 
-/// Give the question those settings of the members in which the cluster differs from its placement.
-void
-TakeMemberSettings(Json& asked, const Json& own, const Json& placed)
+/// The settings in which a cluster differs from its placement, as `--set` takes them. How fast and how
+/// long the workload runs is left to the advice.
+Names
+DifferingSettings(const Scenario& cluster, const Scenario& placed)
 {
-    for (const auto& [key, value] : own.items())
+    static const Names pace = {
+        "burst", "concurrency", "count", "duration", "rate", "staggered", "think_time", "warmup"};
+    const auto own = DecodeJson(EffectiveScenario(cluster));
+    const auto usual = DecodeJson(EffectiveScenario(placed));
+    Names settings;
+    for (const std::string group : {"member", "client", "workload"})
     {
-        if (value == placed.value(key, Json()))
+        for (const auto& [key, value] : own.at(group).items())
         {
-            continue;
+            if (value != usual.at(group).value(key, Json()) && !Contains(pace, key))
+            {
+                settings.push_back(fmt::format("{}.{}={}", group, key, EncodeJson(value)));
+            }
         }
-        const auto start = "member." + key + "=";
-        auto settings = FieldOf(asked, "settings", Names());
-        std::erase_if(settings, [&start](const auto& each) { return each.starts_with(start); });
-        settings.push_back(start + EncodeJson(value));
-        asked["settings"] = settings;
     }
+    for (const std::string key : {"accounting", "quorum", "seed"})
+    {
+        if (own.value(key, Json()) != usual.value(key, Json()))
+        {
+            settings.push_back(key + "=" + EncodeJson(own.value(key, Json())));
+        }
+    }
+    return settings;
 }
 
-/// The keys that affect latency, in which the cluster differs from its placement.
-Names
-IgnoredKeys(const Scenario& cluster, const Json& own, const Json& placed)
+/// Replaces an earlier setting of the same key.
+Json
+WithSetting(Json asked, const std::string& setting)
 {
-    Names keys = {"accounting",
-                  "background",
-                  "client",
-                  "interfaces",
-                  "kubernetes",
-                  "leader_policy",
-                  "member_overrides",
-                  "proxy",
-                  "quorum"};
-    std::erase_if(
-        keys, [&](const auto& key) { return own.value(key, Json()) == placed.value(key, Json()); });
-    const auto hasMoreThanDelay = [](const auto& each) {
+    const auto start = setting.substr(0, setting.find('=') + 1);
+    auto settings = FieldOf(asked, "settings", Names());
+    std::erase_if(settings, [&start](const auto& each) { return each.starts_with(start); });
+    settings.push_back(setting);
+    asked["settings"] = settings;
+    return asked;
+}
+
+/// A placement's links have only delays.
+bool
+HasMoreThanDelays(const Scenario& cluster)
+{
+    return std::ranges::any_of(cluster.AllLinks(), [](const auto& each) {
         const LinkConfig& link = each.second;
         const LinkConfig plain;
         return link.rate != plain.rate || link.loss != plain.loss || link.jitter != plain.jitter;
-    };
-    if (std::ranges::any_of(cluster.AllLinks(), hasMoreThanDelay))
+    });
+}
+
+constexpr const char* LINK_PROPERTIES = "link rates, loss and jitter";
+
+/// What affects latency, but is tied to the cluster's own nodes or links.
+Names
+IgnoredParts(const Scenario& cluster)
+{
+    const std::vector<std::pair<bool, std::string>> parts = {
+        {cluster.proxy.has_value(), "proxy"},
+        {cluster.kubernetes.has_value(), "Kubernetes workload"},
+        {!cluster.background.empty(), "background traffic"},
+        {!cluster.memberOverrides.empty(), "member_overrides"},
+        {HasMoreThanDelays(cluster), LINK_PROPERTIES}};
+    Names ignored;
+    for (const auto& [isThere, name] : parts)
     {
-        keys.emplace_back("links");
+        if (isThere)
+        {
+            ignored.push_back(name);
+        }
     }
-    return keys;
+    return ignored;
 }
 
 } // namespace
@@ -196,23 +228,20 @@ PlacementAnswer(const Json& question, PageWatch& /*watch*/)
         asked["members"] = members.size();
     }
 
-    const auto place = [&] {
-        return study::AlternativeAtSites(matrix, AskedAdvice(asked), members);
-    };
-    const auto hasSameServers = [&] {
+    const auto place = [&](const Json& sites) -> std::optional<Scenario> {
         try
         {
-            const auto placed = place().scenario;
-            return placed.topology.type == cluster.topology.type &&
-                   SitesOfNodes(placed, placed.ClientNodes()) ==
-                       SitesOfNodes(cluster, cluster.ClientNodes());
+            return study::AlternativeAtSites(matrix, AskedAdvice(sites), members).scenario;
         }
-        catch (const InputError&) // Its API servers cannot be stacked on these members.
+        catch (const InputError&)
         {
-            return false;
+            return std::nullopt;
         }
     };
-    if (!hasSameServers())
+    if (const auto asAsked = place(asked); !asAsked ||
+                                           asAsked->topology.type != cluster.topology.type ||
+                                           SitesOfNodes(*asAsked, asAsked->ClientNodes()) !=
+                                               SitesOfNodes(cluster, cluster.ClientNodes()))
     {
         asked["topology"] = cluster.topology.type == "stacked" ? "stacked" : "external";
         asked.erase("api_servers");
@@ -222,15 +251,79 @@ PlacementAnswer(const Json& question, PageWatch& /*watch*/)
         }
     }
 
-    const auto placed = place();
-    const auto own = DecodeJson(EffectiveScenario(cluster));
-    const auto usual = DecodeJson(EffectiveScenario(placed.scenario));
-    TakeMemberSettings(asked, own.at("member"), usual.at("member"));
+    const auto placed = study::AlternativeAtSites(matrix, AskedAdvice(asked), members);
+    auto ignored = IgnoredParts(cluster);
+    for (const auto& setting : DifferingSettings(cluster, placed.scenario))
+    {
+        if (auto further = WithSetting(asked, setting); place(further))
+        {
+            asked = std::move(further);
+        }
+        else
+        {
+            ignored.push_back(setting.substr(0, setting.find('=')));
+        }
+    }
     return {{"question", asked},
             {"choice", placed.name},
             {"members", members},
             {"nodes", ClusterForPage(cluster).at("nodes")},
-            {"ignored", IgnoredKeys(cluster, own, usual)}};
+            {"ignored", ignored}};
+}
+
+nlohmann::ordered_json
+MoveAnswer(const Json& question, PageWatch& watch)
+{
+    // These come from the placement. So does `member`, because the advice has the cluster's.
+    static const Names ofPlacement = {"$schema",
+                                      "default_link",
+                                      "delay_factor",
+                                      "description",
+                                      "leader",
+                                      "links",
+                                      "member",
+                                      "name",
+                                      "topology"};
+    Names dropped;
+    if (HasMoreThanDelays(
+            ScenarioOf(question))) // first, because it refuses a text that names files
+    {
+        dropped.emplace_back(LINK_PROPERTIES);
+    }
+    auto text = FieldOf(question, "onto", "{}");
+    const auto keep = [&](const std::string& key, const Json& value) {
+        const Json change = {{"do", "set"}, {"path", key}, {"value", EncodeJson(value)}};
+        try
+        {
+            text = ChangeAnswer({{"scenario", text}, {"changes", Json::array({change})}}, watch)
+                       .at("scenario");
+            return true;
+        }
+        catch (const InputError&)
+        {
+            return false;
+        }
+    };
+    auto written = LoadLayers(FieldOf(question, "scenario", "{}"), "scenario");
+    RestoreStrings(written, "", "");
+    for (const auto& [key, value] : written.value.items())
+    {
+        if (key != "faults" && !Contains(ofPlacement, key) && !keep(key, value))
+        {
+            dropped.push_back(key);
+        }
+    }
+    auto faults = Json::array();
+    for (const auto& fault : written.value.value("faults", Json()))
+    {
+        faults.push_back(fault);
+        if (!keep("faults", faults))
+        {
+            faults.erase(faults.size() - 1);
+            dropped.push_back("fault " + fault.value("type", ""));
+        }
+    }
+    return {{"scenario", text}, {"dropped", dropped}};
 }
 
 } // namespace etcdlab::app

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// Finds the user's cluster among the placements of a table. Explorer describes the request.
+// Finds the user's cluster among the placements of a table, and moves it to another one. Explorer
+// describes the requests.
 //
 // The cluster has the last word: its RTTs replace those of the table, and its members, API servers
-// and hardware become the question that the other placements answer. Whatever agrees with the cluster
+// and settings become the question that the other placements answer. Whatever agrees with the cluster
 // stays as it was asked, so an unchanged placement gets the advice of `etcdlab advise`.
 #pragma once
 
@@ -15,5 +16,8 @@ namespace etcdlab::app
 
 /// @throws InputError with the reason why the cluster is no placement, such as that it has no sites
 nlohmann::ordered_json PlacementAnswer(const nlohmann::json& question, PageWatch& watch);
+
+/// The cluster keeps every setting and fault that is valid with the other nodes. @throws InputError
+nlohmann::ordered_json MoveAnswer(const nlohmann::json& question, PageWatch& watch);
 
 } // namespace etcdlab::app

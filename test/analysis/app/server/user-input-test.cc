@@ -77,6 +77,34 @@ TEST_F(WebRequests, AClusterInOtherSitesBringsItsOwnTable)
               "It has no sites.");
 }
 
+TEST_F(WebRequests, AMovedClusterKeepsWhatIsValidInItsNewSites)
+{
+    const auto choices = Ask("advise", m_sites).at("choices");
+    const auto scenarioIn = [&choices](const std::string& name) {
+        return std::ranges::find_if(choices, [&](const auto& each) { return each["name"] == name; })
+            ->at("scenario");
+    };
+    const auto lossOf = [](const char* site) {
+        return Json{{"at", "2s"}, {"type", "site-loss"}, {"target", site}};
+    };
+    auto cluster = scenarioIn("a, b, c");
+    cluster.update({{"seed", 7},
+                    {"workload", {{"rate", "25/s"}, {"value_size", "50kB"}}},
+                    {"faults", {lossOf("c"), lossOf("a")}}});
+    const auto found = Ask("placement", {{"scenario", cluster.dump()}, {"sites", m_sites}});
+    EXPECT_EQ(found.at("question").at("settings"),
+              Json({R"(workload.value_size="50kB")", "seed=7"}));
+
+    const auto moved =
+        Ask("move", {{"scenario", cluster.dump()}, {"onto", scenarioIn("a, b, d").dump()}});
+    const auto scenario = Json::parse(moved.at("scenario").get<std::string>());
+    EXPECT_TRUE(scenario.at("topology").at("sites").contains("d"));
+    EXPECT_EQ(scenario.at("seed"), 7);
+    EXPECT_EQ(scenario.at("workload"), cluster.at("workload"));
+    EXPECT_EQ(scenario.at("faults"), Json::array({lossOf("a")}));
+    EXPECT_EQ(moved.at("dropped"), Json::array({"fault site-loss"}));
+}
+
 TEST_F(WebRequests, AnyTextNamesASiteAndItsMembers)
 {
     for (const std::string site :

@@ -44,7 +44,7 @@ export class Session {
       () => this.tellBusy(),
     );
     this.address = new Address((link, entry) => this.inTurn(() => this.arrive(link, entry)));
-    onSavedElsewhere((key) => key === state.key && this.inTurn(() => this.stay(this.route())));
+    onSavedElsewhere((key) => key === state.key && this.inTurn(() => this.adopt()));
     let resting: number | undefined;
     watch(
       () => [state.playing || state.now],
@@ -84,8 +84,10 @@ export class Session {
       const before = this.snapshot();
       const work = await next(before.work);
       const route = this.route(to);
-      if (JSON.stringify(work) !== JSON.stringify(before.work))
-        this.works.edit(state.key, before, { work, view: route.view });
+      if (JSON.stringify(work) !== JSON.stringify(before.work)) {
+        this.works.remember(state.key, before);
+        this.works.put(state.key, { work, view: route.view }, true);
+      }
       await (route.view === before.view
         ? this.stay(route, "at" in to)
         : this.leaveFor({ key: state.key, route }, true));
@@ -153,6 +155,14 @@ export class Session {
     if (state.route.at === this.route().at) return;
     update({ route: this.route() });
     this.address.replace(this.entry(), state.work);
+  }
+
+  /** What another browser tab has changed is a step for Undo here too, so that one step never takes back two edits. */
+  private adopt() {
+    const saved = this.snapshot();
+    if (JSON.stringify(saved.work) !== JSON.stringify(state.work))
+      this.works.remember(state.key, { ...saved, work: state.work });
+    return this.stay(this.route());
   }
 
   /** A lab's entry does not choose the document, because another student may have signed in since. */

@@ -57,7 +57,7 @@ export class Works {
     return this.list().find(({ start }) => start === this.start)?.key;
   }
 
-  /** Adds a document, or changes one without a step for Undo. */
+  /** Adds or changes a document. @param isEdit whether it is worth keeping, if it is not kept yet */
   put(key: string, snapshot: Snapshot, isEdit = false): void {
     const isKept = !key.startsWith("scene ") && (isEdit || inBrowser.load(key) !== undefined);
     const revision = isKept ? (this.read(key)?.revision ?? 0) + 1 : 0;
@@ -66,9 +66,9 @@ export class Works {
     if (isKept) inBrowser.save(key, saved);
   }
 
-  edit(key: string, before: Snapshot, after: Snapshot): void {
+  /** Adds a step for Undo. */
+  remember(key: string, before: Snapshot): void {
     this.saveHistory(key, { undo: [...this.historyOf(key).undo, before].slice(-MAX_UNDO_STEPS), redo: [] });
-    this.put(key, after, true);
   }
 
   /** Takes one step through a document's history. @returns where it leads; nothing if there is none */

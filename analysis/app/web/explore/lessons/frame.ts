@@ -29,6 +29,9 @@ export const heading = (course: Course, { kind, name }: Entry, title: string, la
       { class: "crumbs", "aria-label": "Breadcrumb" },
       !assigned && back,
       html("span", {}, [place, minutes && `${minutes} min`].filter(Boolean).join(" · ")),
+      assigned &&
+        Boolean(course.task?.variants) &&
+        html("button", { class: "linked", id: "sign-out", click: () => location.reload() }, "Sign out"),
     ),
     html("h2", { tabindex: -1 }, title),
   ];

@@ -51,7 +51,7 @@ const saveSubmission = async (session: Session, sheet: Worksheet) => {
     return;
   if (may_change.length > 0) {
     const { forbidden } = await session.simulation.ask<{ forbidden: string[] }>("rules", { given, may_change });
-    const warning = `Your cluster will earn no points, because this lab does not allow that ${list(forbidden.slice(0, 3))}. Save it anyway?`;
+    const warning = `Your cluster will earn no points, because it differs from the given one in more than this lab allows: ${list(forbidden.slice(0, 3))}. Save it anyway?`;
     if (forbidden.length > 0 && !confirm(warning.replaceAll("`", ""))) return;
   }
   const work = { lab: name, ...hand_in, saved: new Date().toISOString(), answers: sheet.answers(), scenario };

@@ -28,7 +28,7 @@ export const summaryOf = ({ leaders, rows }: Summary, leader: string, name: stri
           { class: "numbers", tabindex: 0, role: "group", "aria-label": `${name}, by leader` },
           headedTable(leaders),
         ),
-        html("p", {}, `In detail, with ${leader} as the leader:`),
+        html("p", {}, `In detail, with the slowest leader, ${leader}:`),
       ]
     : []),
   html("dl", {}, ...rows.flatMap(([label, text]) => [html("dt", {}, label), html("dd", {}, text)])),
@@ -42,7 +42,8 @@ export const showSummary = (simulations: Simulations): void => {
   const simulate = async (signal: AbortSignal) => {
     try {
       const { results, leader } = await simulations.resultOf(state.work.scenario, signal);
-      fill(html("p", {}, `${results.sentence} ${results.why}`), ...summaryOf(results, leader, "Results"));
+      const differs = results.leaders ? "These results are for every leader, and the animation shows one." : "";
+      fill(html("p", {}, `${results.sentence} ${results.why} ${differs}`), ...summaryOf(results, leader, "Results"));
     } catch (error) {
       if (!signal.aborted) fill(html("p", {}, (error as Error).message));
     }

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Gets the advice for the cluster's placement: by formula at once, then as the simulation confirms it. That takes the
 // best three choices, and those that are picked.
+import { toast } from "../../shared/look/frame";
 import type { Advice, AdviceQuestion, Choice, Placement } from "../../shared/run/advice";
 import type { Change } from "../../shared/run/cluster";
+import { list } from "../../shared/story/words";
 import type { Route } from "../core/route";
 import { complain, type State, state, update, watch } from "../core/state";
 import type { Work } from "../core/work";
 import type { Ask } from "../engine/engines";
-import { choicesOf, chosen, type RunOfPlacement, runChanges, withNodesOf } from "./placement";
+import { choicesOf, chosen, leaderChange, type RunOfPlacement, runChanges, withNodesOf } from "./placement";
 
 const isWhole = ({ simulated, losses }: Choice) =>
   simulated && Object.values(losses).every((loss) => !loss.writes_go_on || loss.pause_s !== undefined);
@@ -32,11 +34,19 @@ export class Adviser {
     return advice;
   }
 
-  /** The scenario of a placement. @param more changes after those of its run */
-  async scenarioOf(question: AdviceQuestion, run: RunOfPlacement = {}, more: Change[] = []): Promise<string> {
+  /** A new cluster in a placement. */
+  async scenarioOf(question: AdviceQuestion, run: RunOfPlacement): Promise<string> {
     const choice = chosen(await this.quickly(question), run.choice);
-    const asked = { scenario: JSON.stringify(choice.scenario), changes: [...runChanges(choice, run), ...more] };
-    return (await this.engine<{ scenario: string }>("change", asked)).scenario;
+    return this.changed(choice, runChanges(choice, run));
+  }
+
+  /** A cluster in another placement, with its best leader. @param name none: the best placement */
+  async moved(scenario: string, question: AdviceQuestion, name?: string): Promise<string> {
+    const choice = chosen(await this.quickly(question), name);
+    const onto = await this.changed(choice, [leaderChange(choice)]);
+    const moved = await this.engine<{ scenario: string; dropped: string[] }>("move", { scenario, onto });
+    if (moved.dropped.length > 0) toast(`This placement could not keep your cluster's ${list(moved.dropped)}.`);
+    return moved.scenario;
   }
 
   /** What Regions shows of a document. */
@@ -51,6 +61,11 @@ export class Adviser {
     } catch (error) {
       return { ...none, unplaced: (error as Error).message };
     }
+  }
+
+  private async changed({ scenario }: Choice, changes: Change[]) {
+    return (await this.engine<{ scenario: string }>("change", { scenario: JSON.stringify(scenario), changes }))
+      .scenario;
   }
 
   private async follow(question?: AdviceQuestion, picked?: string) {

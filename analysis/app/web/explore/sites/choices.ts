@@ -67,8 +67,7 @@ const remarks = ({
   const simulated = choices.filter((choice) => choice.simulated).length;
   const ignored = state.placement?.ignored ?? [];
   return [
-    ignored.length > 0 &&
-      `These values ignore your cluster's settings for ${list(ignored)}, and selecting a placement resets them.`,
+    ignored.length > 0 && `These values ignore your cluster's ${list(ignored)}.`,
     free_of_charge.length > 0 &&
       `${capital(list(free_of_charge.map((name) => RESOURCES[name] ?? name)))} time is not modelled.`,
     dollars_per_million !== undefined && `Traffic costs $${dollars_per_million.toFixed(2)} per million writes.`,

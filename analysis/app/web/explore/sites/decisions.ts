@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// What people decide about sites. Each decision is an edit of the document: another placement replaces its cluster,
+// What people decide about sites. Each decision is an edit of the document: another placement moves its cluster,
 // and a leader or a power cut changes it.
 import type { Change } from "../../shared/run/cluster";
-import { bothAwaited, withEditedCluster } from "../compare/pair/pairs";
+import { withEditedCluster } from "../compare/pair/pairs";
 import type { Item } from "../map/menu";
 import { toast } from "../../shared/look/frame";
 import type { Player } from "../core/player";
@@ -38,7 +38,7 @@ export const watchSites = (of: () => unknown[], draw: (placed: Placed) => void):
     },
   );
 
-/** The document with the cluster of a placement. @param choice none: the best */
+/** The document with its cluster in another placement. @param choice none: the best */
 export const withPlacement = async (
   adviser: Adviser,
   work: Work,
@@ -46,7 +46,7 @@ export const withPlacement = async (
   choice?: string,
 ): Promise<Work> => {
   const { placed: _, ...sites } = question;
-  const scenario = await adviser.scenarioOf(question, { choice });
+  const scenario = await adviser.moved(work.scenario, question, choice);
   return { ...withEditedCluster(work, scenario), sites, places: undefined, title: undefined };
 };
 
@@ -69,23 +69,16 @@ export class Decisions {
     else this.place({ ...question, ...more });
   }
 
-  /** Compares the cluster's placement with the best one of the other size. The cluster stays as it is. */
+  /** A is the cluster, and B becomes that cluster in the best placement of the other size. */
   compareSizes(): void {
     if (!state.placement) return;
-    const { question, members, choice } = state.placement;
-    const load = Object.entries({ "workload.warmup": "30", "workload.count": "300" }).map(
-      ([path, value]): Change => ({ do: "set", path, value }),
-    );
-    const sideOf = async (size: number) => {
-      const own = size === members.length ? { placed: members } : {};
-      const asked: AdviceQuestion = { ...question, ...own, members: size, names_by_site: true };
-      return { title: "", scenario: await this.adviser.scenarioOf(asked, { choice }, load) };
-    };
+    const { question, members } = state.placement;
+    const other: AdviceQuestion = { ...question, members: members.length === 5 ? 3 : 5, names_by_site: true };
     this.session.edit(
-      async (work) => ({
-        ...work,
-        compare: { ...work.compare, ...(await bothAwaited((side) => sideOf({ A: 3, B: 5 }[side]))) },
-      }),
+      async (work) => {
+        const B = { title: "", scenario: await this.adviser.moved(work.scenario, other) };
+        return { ...work, compare: { ...work.compare, A: undefined, B } };
+      },
       { view: "compare" },
     );
   }

@@ -37,6 +37,7 @@ export const showOwnTable = (session: Session, adviser: Adviser, examples: Examp
     const plain = {
       table: text.value,
       members: base.members,
+      topology: base.topology,
       settings: base.settings,
       price_per_gb: dollars || undefined,
     };

@@ -60,22 +60,25 @@ export const powerCut = ({ in_scenario }: Site, electionMs: number): Change => (
   for: `${CUT_TIMEOUTS * electionMs}ms`,
 });
 
-/**
- * What makes a run of a placement's scenario. It has room for a power cut, and for as long again afterwards, because
- * TCP doubles its wait with each retransmission.
- */
+const set = (path: string, value: unknown): Change => ({ do: "set", path, value: String(value) });
+
+const siteCalled = ({ sites }: Choice, name?: string) => sites.find((site) => site.name === name);
+
+/** @param leads a site; none: the best one */
+export const leaderChange = (choice: Choice, leads?: string): Change =>
+  set("leader", (siteCalled(choice, leads) ?? siteCalled(choice, byCost(choice.leaders)[0][0]))?.members[0]);
+
+/** What makes a run of a placement's scenario. It has room for a power cut, and for 12 s around that. */
 export const runChanges = (choice: Choice, { leads, lost, isSlow }: RunOfPlacement): Change[] => {
-  const called = (name?: string) => choice.sites.find((site) => site.name === name);
-  const [perSecond, seconds] = [isSlow ? 1 : 10, (2 * CUT_TIMEOUTS * choice.election_timeout_ms) / 1000 + 6];
-  const settings = {
-    leader: called(leads)?.members[0] ?? called(byCost(choice.leaders)[0][0])?.members[0],
-    "workload.rate": `${perSecond}/s`,
-    "workload.warmup": 0,
-    "workload.count": Math.round(perSecond * seconds),
-  };
-  const site = called(lost);
-  const sets = Object.entries(settings).map(([path, value]): Change => ({ do: "set", path, value: String(value) }));
-  return site ? [powerCut(site, choice.election_timeout_ms), ...sets] : sets;
+  const [perSecond, seconds] = [isSlow ? 1 : 10, (CUT_TIMEOUTS * choice.election_timeout_ms) / 1000 + 12];
+  const site = siteCalled(choice, lost);
+  return [
+    ...(site ? [powerCut(site, choice.election_timeout_ms)] : []),
+    leaderChange(choice, leads),
+    set("workload.rate", `${perSecond}/s`),
+    set("workload.count", Math.round(perSecond * seconds)),
+    ...(isSlow ? [set("workload.warmup", 0)] : []),
+  ];
 };
 
 export interface PowerCut {
@@ -116,10 +119,14 @@ export const sitesAt = (run: Run, choice: Choice, t: number): SitesMoment => {
   const ways = waysAt(run, t, "write").filter(({ client, share }) => share > 0 && !dead?.api_servers.includes(client));
   const waited = (site: Site) => {
     if (!cut || t < cut.start || site.api_servers.length === 0) return 0;
-    const ends = run.history.requests
-      .filter(({ client, outcome, end }) => outcome === "ok" && end <= t && site.api_servers.includes(client))
-      .map(({ end }) => end);
-    const time = t - Math.max(site === cut.site ? cut.end : cut.start, ...ends);
+    const sent = run.history.requests.filter(({ client, start }) => start <= t && site.api_servers.includes(client));
+    const since = Math.max(
+      site === cut.site ? cut.end : cut.start,
+      ...sent.filter(({ outcome, end }) => outcome === "ok" && end <= t).map(({ end }) => end),
+    );
+    // Requests arrive at random, so a site waits only from its first one after that.
+    const unanswered = sent.find(({ end }) => end > since);
+    const time = unanswered ? t - Math.max(since, unanswered.start) : 0;
     return latest(run.phases, t).condition === undefined || time > 350 + Math.max(0, ...ways.map(({ ms }) => ms))
       ? time
       : 0;

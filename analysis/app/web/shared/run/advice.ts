@@ -18,12 +18,12 @@ export interface AdviceQuestion {
 
 /** Where a cluster is among the placements (placement-answer.h). */
 export interface Placement {
-  question: AdviceQuestion; // with the cluster's RTTs, size, API servers and hardware
+  question: AdviceQuestion; // with the cluster's RTTs, size, API servers and settings
   asked: AdviceQuestion; // the same, with `placed` if its advice would lack the cluster
   choice: string; // the name of the cluster's placement
   members: string[]; // their sites
   nodes: ClusterNode[];
-  ignored: string[]; // keys of the cluster's scenario that placements do not have
+  ignored: string[]; // what the advice cannot take from the cluster
 }
 
 /** What a write costs while a site leads. */

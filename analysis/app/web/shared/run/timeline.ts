@@ -41,11 +41,13 @@ export const periodsAt = (timeline: Timeline | undefined, of: TimelineRow["kind"
     .filter(({ kind }) => kind === of)
     .map(({ periods }) => periods.find(({ from, to, down_at_end }) => from <= t && (t < to || down_at_end)));
 
-/** The labels of the API servers that have no path to the leader at a time. */
-export const cutOffAt = (timeline: Timeline | undefined, t: number): string[] => {
-  const periods = periodsAt(timeline, "api-server", t);
+/** The API servers that have no path to the leader at a time, and whether all of them are down. */
+export const cutOffAt = (timeline: Timeline | undefined, t: number): { labels: string[]; areDown: boolean } => {
   const rows = (timeline?.rows ?? []).filter(({ kind }) => kind === "api-server");
-  return rows.filter((_, i) => periods[i]?.share === 0).map(({ label }) => label);
+  const cutOff = periodsAt(timeline, "api-server", t).flatMap((period, i) =>
+    period?.share === 0 ? { label: rows[i].label, isDown: period.reason === "not-running" } : [],
+  );
+  return { labels: cutOff.map(({ label }) => label), areDown: cutOff.every(({ isDown }) => isDown) };
 };
 
 export const REASONS: Record<NonNullable<Period["reason"]>, string> = {

@@ -118,10 +118,10 @@ export const headlineAt = (run: Run, t: number, operation: Operation, ways: Take
       `${what} get no response.`,
       `The leader ${leader} has a quorum, but no ${operation} reaches a member of it.`,
     ];
-  const cutOff = cutOffAt(run.timeline, t);
-  if (cutOff.length > 0)
+  const { labels, areDown } = cutOffAt(run.timeline, t);
+  if (labels.length > 0)
     return [
-      `${capital(list(cutOff))} cannot reach the leader.`,
+      `${list(labels)} ${areDown ? `${labels.length === 1 ? "is" : "are"} down` : "cannot reach the leader"}.`,
       `For the others, ${kind.toLowerCase()} ${operation} latency is ${ms(mean)}.`,
     ];
   const [phase, reach] = [latest(run.phases, t), reachOf(moment, leader)];

@@ -23,7 +23,7 @@ const numberField = (label: string, take: (text: string) => void, value = "", pl
       .replace(/^\./, "0.");
     const isValid = /^(\d+(\.\d+)?)?$/.test(text);
     set(input, { "aria-invalid": !isValid && "true" });
-    if (!isValid) return toast("Enter a number without a unit, such as 0.5 or 1500.");
+    if (!isValid) return toast("Enter only a number of at least 0, such as 0.5 or 1500.");
     input.defaultValue = input.value;
     take(text);
   };
