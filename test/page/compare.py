@@ -195,7 +195,7 @@ class Compare(Comparing):
         self.compared(self.press, "#side-B [data-key='add US East (N. Virginia)']")
         members = json.loads(self.state("work.compare.B.scenario"))["topology"]["members"]
         self.assertEqual(len(members), 6)
-        self.assertLess({"US-East-N-Virginia1", "US-East-N-Virginia2", "Frankfurt-DE1", "DC-1-1"}, set(members))
+        self.assertLess({"e1", "e2", "e3", "US-East-N-Virginia2"}, set(members))
 
     def test_both_views_have_the_rows_of_run(self):
         scenario = {"extends": "stacked", "leader": None, "faults": [{"at": "3s", "type": "crash", "target": "e2"}]}

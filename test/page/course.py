@@ -21,6 +21,7 @@ class Student(Page):
     def fill(self, **answers):
         for key, answer in answers.items():
             field = self.find(f"#worksheet [name={key}]")
+            self.browser.execute_script("arguments[0].scrollIntoView({ block: 'nearest' })", field)
             if field.tag_name == "select":
                 Select(field).select_by_value(answer)
             else:

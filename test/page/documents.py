@@ -69,13 +69,12 @@ class Documents(Comparing):
         self.assertEqual(self.text("#headline"), "Placing them in 2 × a and b is less fault-tolerant.")
         # With the leader in a: 1 ms for the quorum, after 0, 1 and 30 ms to the leader.
         self.assertAlmostEqual(self.state("advice.choices.at(-1).leaders.a.mean_ms"), 1 + 31 / 3, delta=0.1)
-        self.assertIn("ignore your cluster's link rates, loss and jitter", self.text("#remarks"))
+        self.assertIn("ignore your cluster's link properties other than RTTs", self.text("#remarks"))
         self.assertEqual(self.scenario(), scenario)
         self.change(self.press, ".choice:first-child")
         self.assertEqual(self.state("run.cluster.settings['member.disk'].value"), "ideal")
         self.assertEqual(self.scenario()["workload"], scenario["workload"])
         self.assertIn("30", self.texts("#site-trips b"))
-        self.assertIn("could not keep", self.text("#toast"))
 
     def test_share_and_save_wait(self):
         self.open()

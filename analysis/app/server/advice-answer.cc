@@ -84,7 +84,6 @@ AskedAdvice(const nlohmann::json& question)
     input.placement.members = members.get<std::size_t>();
     input.placement.pricePerGb = price.get<double>();
     input.placement.topology = FieldOf(question, "topology", "");
-    input.placement.namesBySite = FieldOf(question, "names_by_site", false);
     input.question.with = FieldOf(question, "with", "");
     input.question.also = FieldOf(question, "also", std::vector<std::string>{});
     return input;

@@ -7,6 +7,7 @@
 #include "analysis/app/server/curves-answer.h"
 #include "analysis/app/server/import-answer.h"
 #include "analysis/app/server/json-writer.h"
+#include "analysis/app/server/move-answer.h"
 #include "analysis/app/server/page-scenario.h"
 #include "analysis/app/server/placement-answer.h"
 #include "analysis/app/server/request.h"

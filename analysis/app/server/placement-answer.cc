@@ -7,7 +7,6 @@
 #include "analysis/app/server/request.h"
 #include "analysis/output/text.h"
 #include "helper/scenario/document.h"
-#include "helper/scenario/layers.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/contains.h"
 #include "model/base/json-text.h"
@@ -49,39 +48,6 @@ SitesOfNodes(const Scenario& scenario, const Names& nodes)
     }
     std::ranges::sort(sites);
     return sites;
-}
-
-/// The sites with a member or an API server, and the RTTs between them. @throws InputError
-RttMatrix
-MatrixOfCluster(const Scenario& scenario)
-{
-    auto nodes = scenario.topology.members;
-    std::ranges::copy(scenario.ClientNodes(), std::back_inserter(nodes));
-    auto sites = SitesOfNodes(scenario, nodes);
-    sites.erase(std::ranges::unique(sites).begin(), sites.end());
-    if (sites.size() == 1)
-    {
-        throw InputError("All of it is in one site.");
-    }
-    RttMatrix matrix{sites, {sites.size(), std::vector(sites.size(), UNKNOWN_RTT)}};
-    for (const auto& [ends, link] : scenario.LinksBetweenNodes())
-    {
-        if (!Contains(nodes, ends.first) || !Contains(nodes, ends.second))
-        {
-            continue;
-        }
-        const auto a = PositionIn(sites, scenario.topology.SiteOf(ends.first));
-        const auto b = PositionIn(sites, scenario.topology.SiteOf(ends.second));
-        const auto rtt = link.DelayFrom(true) + link.DelayFrom(false);
-        if (a != b && matrix.rtt[a][b] != UNKNOWN_RTT &&
-            std::chrono::abs(matrix.rtt[a][b] - rtt) > RTT_PRECISION)
-        {
-            throw InputError(fmt::format(
-                "Its links between {} and {} have different RTTs.", sites[a], sites[b]));
-        }
-        matrix.rtt[a][b] = matrix.rtt[b][a] = rtt;
-    }
-    return matrix;
 }
 
 /// Give the question's table the cluster's RTTs. A table that lacks a site of the cluster is about
@@ -175,8 +141,6 @@ HasMoreThanDelays(const Scenario& cluster)
     });
 }
 
-constexpr const char* LINK_PROPERTIES = "link rates, loss and jitter";
-
 /// What affects latency, but is tied to the cluster's own nodes or links.
 Names
 IgnoredParts(const Scenario& cluster)
@@ -185,8 +149,9 @@ IgnoredParts(const Scenario& cluster)
         {cluster.proxy.has_value(), "proxy"},
         {cluster.kubernetes.has_value(), "Kubernetes workload"},
         {!cluster.background.empty(), "background traffic"},
-        {!cluster.memberOverrides.empty(), "member_overrides"},
-        {HasMoreThanDelays(cluster), LINK_PROPERTIES}};
+        {!cluster.memberOverrides.empty(), "settings of single members"},
+        {cluster.AllMembers() != cluster.topology.members, "joining members"},
+        {HasMoreThanDelays(cluster), "link properties other than RTTs"}};
     Names ignored;
     for (const auto& [isThere, name] : parts)
     {
@@ -199,6 +164,38 @@ IgnoredParts(const Scenario& cluster)
 }
 
 } // namespace
+
+RttMatrix
+MatrixOfCluster(const Scenario& scenario)
+{
+    auto nodes = scenario.topology.members;
+    std::ranges::copy(scenario.ClientNodes(), std::back_inserter(nodes));
+    auto sites = SitesOfNodes(scenario, nodes);
+    sites.erase(std::ranges::unique(sites).begin(), sites.end());
+    if (sites.size() == 1)
+    {
+        throw InputError("All of it is in one site.");
+    }
+    RttMatrix matrix{sites, {sites.size(), std::vector(sites.size(), UNKNOWN_RTT)}};
+    for (const auto& [ends, link] : scenario.LinksBetweenNodes())
+    {
+        if (!Contains(nodes, ends.first) || !Contains(nodes, ends.second))
+        {
+            continue;
+        }
+        const auto a = PositionIn(sites, scenario.topology.SiteOf(ends.first));
+        const auto b = PositionIn(sites, scenario.topology.SiteOf(ends.second));
+        const auto rtt = link.DelayFrom(true) + link.DelayFrom(false);
+        if (a != b && matrix.rtt[a][b] != UNKNOWN_RTT &&
+            std::chrono::abs(matrix.rtt[a][b] - rtt) > RTT_PRECISION)
+        {
+            throw InputError(fmt::format(
+                "Its links between {} and {} have different RTTs.", sites[a], sites[b]));
+        }
+        matrix.rtt[a][b] = matrix.rtt[b][a] = rtt;
+    }
+    return matrix;
+}
 
 nlohmann::ordered_json
 PlacementAnswer(const Json& question, PageWatch& /*watch*/)
@@ -264,66 +261,17 @@ PlacementAnswer(const Json& question, PageWatch& /*watch*/)
             ignored.push_back(setting.substr(0, setting.find('=')));
         }
     }
+    auto nodes = ClusterForPage(cluster).at("nodes");
+    for (auto& node : nodes)
+    {
+        const auto name = node.at("name").get<std::string>();
+        node["member"] = Contains(cluster.topology.members, name);
+    }
     return {{"question", asked},
             {"choice", placed.name},
             {"members", members},
-            {"nodes", ClusterForPage(cluster).at("nodes")},
+            {"nodes", nodes},
             {"ignored", ignored}};
-}
-
-nlohmann::ordered_json
-MoveAnswer(const Json& question, PageWatch& watch)
-{
-    // These come from the placement. So does `member`, because the advice has the cluster's.
-    static const Names ofPlacement = {"$schema",
-                                      "default_link",
-                                      "delay_factor",
-                                      "description",
-                                      "leader",
-                                      "links",
-                                      "member",
-                                      "name",
-                                      "topology"};
-    Names dropped;
-    if (HasMoreThanDelays(
-            ScenarioOf(question))) // first, because it refuses a text that names files
-    {
-        dropped.emplace_back(LINK_PROPERTIES);
-    }
-    auto text = FieldOf(question, "onto", "{}");
-    const auto keep = [&](const std::string& key, const Json& value) {
-        const Json change = {{"do", "set"}, {"path", key}, {"value", EncodeJson(value)}};
-        try
-        {
-            text = ChangeAnswer({{"scenario", text}, {"changes", Json::array({change})}}, watch)
-                       .at("scenario");
-            return true;
-        }
-        catch (const InputError&)
-        {
-            return false;
-        }
-    };
-    auto written = LoadLayers(FieldOf(question, "scenario", "{}"), "scenario");
-    RestoreStrings(written, "", "");
-    for (const auto& [key, value] : written.value.items())
-    {
-        if (key != "faults" && !Contains(ofPlacement, key) && !keep(key, value))
-        {
-            dropped.push_back(key);
-        }
-    }
-    auto faults = Json::array();
-    for (const auto& fault : written.value.value("faults", Json()))
-    {
-        faults.push_back(fault);
-        if (!keep("faults", faults))
-        {
-            faults.erase(faults.size() - 1);
-            dropped.push_back("fault " + fault.value("type", ""));
-        }
-    }
-    return {{"scenario", text}, {"dropped", dropped}};
 }
 
 } // namespace etcdlab::app

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/topology/placements.h"
 
-#include "analysis/input/node-names.h"
 #include "analysis/output/text.h"
 #include "analysis/study/topology/choose-sites.h"
 #include "helper/topology/topology.h"
@@ -14,7 +13,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <map>
 #include <set>
 #include <stdexcept>
 
@@ -72,24 +70,6 @@ Apart(std::vector<std::string> nodes, const RttMatrix& matrix)
         }
     }
     return nodes;
-}
-
-/// Members are numbered instead if two sites would give them the same name.
-std::vector<std::string>
-NamedBySite(const RttMatrix& matrix, const ChosenSites& chosen)
-{
-    std::vector<std::string> names;
-    std::map<std::size_t, std::size_t> inSite;
-    for (const auto site : chosen)
-    {
-        const auto name = NodeNameInSite(matrix.sites[site], ++inSite[site]);
-        if (Contains(names, name))
-        {
-            return NumberedMembers(chosen.size());
-        }
-        names.push_back(name);
-    }
-    return names;
 }
 
 bool
@@ -205,9 +185,7 @@ ScenarioOf(const RttMatrix& matrix,
            const std::vector<std::size_t>& chosen,
            const ApiServerPlaces& places)
 {
-    const auto members =
-        Apart(question.namesBySite ? NamedBySite(matrix, chosen) : NumberedMembers(chosen.size()),
-              matrix);
+    const auto members = Apart(NumberedMembers(chosen.size()), matrix);
     auto apiServers = places.sites.empty() ? std::vector<std::string>()
                                            : Apart(NumberedApiServers(places.sites.size()), matrix);
     auto nodes = members;

@@ -51,9 +51,6 @@ struct PlacementQuestion
     std::size_t best = 0;
     QuorumRule quorum = {};
     ChosenSites only = {}; //!< The one placement to make. Empty: they are searched for.
-    /// Whether members are named after their sites, and not numbered across them. A name then
-    /// means the same site in every placement.
-    bool namesBySite = false;
 };
 
 /// "fra, ams x2"

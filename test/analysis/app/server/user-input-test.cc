@@ -102,11 +102,53 @@ TEST_F(WebRequests, AMovedClusterKeepsWhatIsValidInItsNewSites)
     EXPECT_EQ(scenario.at("seed"), 7);
     EXPECT_EQ(scenario.at("workload"), cluster.at("workload"));
     EXPECT_EQ(scenario.at("faults"), Json::array({lossOf("a")}));
-    EXPECT_EQ(moved.at("dropped"), Json::array({"fault site-loss"}));
+    EXPECT_EQ(moved.at("dropped"), Json::array({"the fault site-loss"}));
+}
+
+TEST_F(WebRequests, AMovedClustersNodesKeepTheirNamesLinksAndFaults)
+{
+    const auto cluster = Json::parse(R"({
+        "leader": "z", "default_link": {"rtt": "2ms"},
+        "topology": {"members": ["z", "y", "x"], "sites": {"a": ["x", "api"], "b": ["y"], "c": ["z"]},
+                     "regions": {"west": ["a", "b"]}},
+        "links": {"a-b": {"rtt": "9ms", "loss": "1%"}, "a-c": {"rtt": "40ms"}, "b-c": {"rtt": "42ms"}},
+        "faults": [{"at": "2s", "type": "crash", "target": "y"}]})");
+    const auto moveTo = [&](const std::vector<std::string>& members, const std::string& rtts) {
+        const Json sites = {{"table", rtts},
+                            {"members", members.size()},
+                            {"api_servers", {"a"}},
+                            {"topology", "external"}};
+        auto asked = sites;
+        asked["placed"] = members;
+        for (const auto& choice : Ask("advise", asked).value("choices", Json()))
+        {
+            const auto onto = choice.at("scenario").dump();
+            if (Ask("placement", {{"scenario", onto}, {"sites", sites}}).at("members") == members)
+            {
+                const auto moved = Ask("move", {{"scenario", cluster.dump()}, {"onto", onto}});
+                EXPECT_EQ(moved.at("dropped"), Json::array());
+                return Json::parse(moved.at("scenario").get<std::string>());
+            }
+        }
+        return Json();
+    };
+    auto corrected = cluster;
+    corrected["links"]["a-b"]["rtt"] = "5ms";
+    EXPECT_EQ(moveTo({"a", "b", "c"}, "a,b,5\na,c,40\nb,c,42\n"), corrected);
+
+    const auto five = moveTo({"a", "a", "b", "b", "c"}, "a,b,9\na,c,40\nb,c,42\n");
+    EXPECT_EQ(five.at("topology").at("sites"),
+              Json::parse(R"({"a": ["x", "a2", "api"], "b": ["y", "b2"], "c": ["z"]})"));
+    for (const auto* kept : {"/leader", "/default_link", "/topology/regions", "/links", "/faults"})
+    {
+        const Json::json_pointer at(kept);
+        EXPECT_EQ(five.value(at, Json()), cluster.at(at)) << kept;
+    }
 }
 
 TEST_F(WebRequests, AnyTextNamesASiteAndItsMembers)
 {
+    constexpr Duration RTT = std::chrono::milliseconds(9);
     for (const std::string site :
          {"US East (N. Virginia)",
           "Frankfurt, DE",
@@ -115,20 +157,19 @@ TEST_F(WebRequests, AnyTextNamesASiteAndItsMembers)
           "東京",
           "e1",
           "api",
-          "b1",
+          "b2",
           "Washington, D.C.",
           "a very long name of a data centre that is far from all the others"})
     {
-        const Json sites = {
-            {"table",
-             RttTableText({{site, "b"}, {{{}, Duration(9'000'000)}, {Duration(9'000'000), {}}}})},
-            {"names_by_site", true}};
-        const auto choice = Ask("advise", sites).at("choices").at(0);
-        const auto scenario =
-            Changed(choice.at("scenario"),
-                    {{"do", "add-member"}, {"site", choice.at("sites").at(0).at("in_scenario")}});
-        const auto found = Ask("placement", {{"scenario", scenario}, {"sites", sites}});
-        EXPECT_EQ(found.value("members", Json()).size(), 4U) << site << ": " << found;
+        Json sites = {
+            {"table", RttTableText({{site, "b"}, {{SAME_SITE_RTT, RTT}, {RTT, SAME_SITE_RTT}}})}};
+        const auto three = Ask("advise", sites).at("choices").at(0).at("scenario").dump();
+        sites["members"] = 7;
+        const auto seven = Ask("advise", sites).at("choices").at(0).at("scenario").dump();
+        const auto moved = Ask("move", {{"scenario", three}, {"onto", seven}});
+        const auto found =
+            Ask("placement", {{"scenario", moved.value("scenario", "")}, {"sites", sites}});
+        EXPECT_EQ(found.value("question", Json()), sites) << site << ": " << moved << found;
     }
 }
 

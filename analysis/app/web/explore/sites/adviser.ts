@@ -40,12 +40,12 @@ export class Adviser {
     return this.changed(choice, runChanges(choice, run));
   }
 
-  /** A cluster in another placement, with its best leader. @param name none: the best placement */
+  /** A cluster in another placement. If its leader is not there, the best one leads. @param name none: the best placement */
   async moved(scenario: string, question: AdviceQuestion, name?: string): Promise<string> {
     const choice = chosen(await this.quickly(question), name);
     const onto = await this.changed(choice, [leaderChange(choice)]);
     const moved = await this.engine<{ scenario: string; dropped: string[] }>("move", { scenario, onto });
-    if (moved.dropped.length > 0) toast(`This placement could not keep your cluster's ${list(moved.dropped)}.`);
+    if (moved.dropped.length > 0) toast(`With these members, the cluster cannot keep ${list(moved.dropped)}.`);
     return moved.scenario;
   }
 

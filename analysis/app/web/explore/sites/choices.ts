@@ -91,7 +91,7 @@ const conditions = (advice: Advice, decisions: Decisions) => {
           "data-key": n,
           "aria-label": `${n} members`,
           "aria-pressed": String(n === members),
-          click: () => decisions.ask({ members: n }),
+          click: () => n === state.placement?.members.length || decisions.ask({ members: n }),
         },
         String(n),
       ),

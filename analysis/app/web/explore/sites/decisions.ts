@@ -73,7 +73,7 @@ export class Decisions {
   compareSizes(): void {
     if (!state.placement) return;
     const { question, members } = state.placement;
-    const other: AdviceQuestion = { ...question, members: members.length === 5 ? 3 : 5, names_by_site: true };
+    const other: AdviceQuestion = { ...question, members: members.length === 5 ? 3 : 5 };
     this.session.edit(
       async (work) => {
         const B = { title: "", scenario: await this.adviser.moved(work.scenario, other) };

@@ -13,7 +13,6 @@ export interface AdviceQuestion {
   with?: string; // a site that must have a member
   settings?: string[]; // as for --set
   placed?: string[]; // the members' sites of a placement that is listed however it ranks
-  names_by_site?: true; // members are named after their sites
 }
 
 /** Where a cluster is among the placements (placement-answer.h). */
