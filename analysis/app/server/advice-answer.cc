@@ -122,7 +122,7 @@ AdviseAnswer(const nlohmann::json& question, PageWatch& watch)
             }
         }
     }
-    catch (const LimitExceeded&)
+    catch (const LimitExceeded&) // NOLINT(bugprone-empty-catch)
     {
         // Each choice says whether it was simulated.
     }

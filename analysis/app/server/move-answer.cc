@@ -220,6 +220,22 @@ TakeRttsAndTimers(MovedCluster& moved, const Scenario& placed)
     }
 }
 
+/// Replaces the bare cluster's default link by a link within each site that needs one.
+void
+RemoveDefaultLink(MovedCluster& moved)
+{
+    const auto matrix = MatrixOfCluster(ScenarioOf({{"scenario", moved.Text()}}));
+    for (std::size_t i = 0; i < matrix.sites.size(); ++i)
+    {
+        if (matrix.rtt[i][i] == SAME_SITE_RTT)
+        {
+            const auto link = Below("/links", matrix.sites[i] + "-" + matrix.sites[i]);
+            moved.Set(Below(link, "rtt"), Format(SAME_SITE_RTT));
+        }
+    }
+    moved.Set("default_link", nullptr);
+}
+
 } // namespace
 
 nlohmann::ordered_json
@@ -247,6 +263,10 @@ MoveAnswer(const Json& question, PageWatch& watch)
         }
     }
     TakeRttsAndTimers(moved, placed);
+    if (!hasSameNodes && !cluster.defaultLink)
+    {
+        RemoveDefaultLink(moved);
+    }
     return {{"scenario", moved.Text()}, {"dropped", dropped}};
 }
 

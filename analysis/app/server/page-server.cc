@@ -328,7 +328,7 @@ PageServer::PageServer(const std::string& address, std::uint16_t port)
     auto& acceptor = m_socket->acceptor;
     if (!error)
     {
-        acceptor.open(endpoint.protocol(), error);
+        std::ignore = acceptor.open(endpoint.protocol(), error);
     }
     if (!error)
     {
@@ -339,11 +339,11 @@ PageServer::PageServer(const std::string& address, std::uint16_t port)
                      TCP_DEFER_ACCEPT,
                      &SECONDS_TO_ASK,
                      sizeof(SECONDS_TO_ASK));
-        acceptor.bind(endpoint, error);
+        std::ignore = acceptor.bind(endpoint, error);
     }
     if (!error)
     {
-        acceptor.listen(boost::asio::socket_base::max_listen_connections, error);
+        std::ignore = acceptor.listen(boost::asio::socket_base::max_listen_connections, error);
     }
     if (error)
     {
@@ -382,7 +382,7 @@ PageServer::Serve(const Answerer& answer, const FailureHandler& onFailure)
         }
         boost::system::error_code error;
         tcp::socket socket(m_socket->context);
-        m_socket->acceptor.accept(socket, error);
+        std::ignore = m_socket->acceptor.accept(socket, error);
         const auto process = error ? -1 : ::fork();
         if (process == 0)
         {
@@ -392,11 +392,11 @@ PageServer::Serve(const Answerer& answer, const FailureHandler& onFailure)
                 m_socket->acceptor.close();
                 Answer(socket, m_token, answer, onFailure);
             }
-            catch (const boost::system::system_error&)
+            catch (const boost::system::system_error&) // NOLINT(bugprone-empty-catch)
             {
                 // The client has closed the connection.
             }
-            socket.shutdown(tcp::socket::shutdown_both, error);
+            std::ignore = socket.shutdown(tcp::socket::shutdown_both, error);
             ::_exit(0);
         }
         running += process > 0 ? 1 : 0;
