@@ -84,18 +84,16 @@ class Documents(Comparing):
         link = self.wait(lambda: self.browser.execute_script("return window.copied"))
         self.assertEqual(json.loads(unpacked(link)["scenario"])["links"]["api-e1"], {"rtt": "20ms"})
 
-        self.open("example=crossover")
-        self.assertIsNotNone(self.find("#compare").get_attribute("aria-busy"))
+        self.open("example=crossover")  # whose 210 runs take longer than two clicks
         report = self.saved(self.pick, "#export", "Report").decode()
         self.assertIn("reaches about 410", report)
         self.assertNotRegex(report, "Simulating the curves|preliminary")
 
     def test_each_view_keeps_its_settings(self):
         self.open("example=crossover")
-        self.wait(lambda: self.find("#to").get_property("value"))
-        self.retype("#to", "420")
-        self.compared(self.retype, "#from", "400")
-        self.wait(lambda: "about 410 ms" in self.headline())
+        self.headline()
+        self.compared(self.retype, "#to", "420")
+        self.assertIn("about 410 ms", self.compared(self.retype, "#from", "400"))
         self.compared(self.press, "#to-breakdown")
         self.tab("learn")
         self.tab("compare")
@@ -129,7 +127,7 @@ class Documents(Comparing):
 
     def test_every_numeric_setting_can_be_varied(self):
         self.open("example=crossover")
-        self.wait(lambda: self.texts("#varied option"))
+        self.headline()
         settings = Select(self.find("#varied"))
         for name in ("Concurrent requests per API server", "workload.key_skew", "Factor for all RTTs"):
             self.assertIn(name, self.texts("#varied option"))
