@@ -76,9 +76,6 @@ class Student(Page):
         self.change(self.find(f"[data-key='{path}'] [value='{value}']").click)
         self.press("#close")
 
-    def retype(self, selector, value):
-        self.find(selector).send_keys(Keys.CONTROL, "a", Keys.NULL, value, Keys.ENTER)
-
     def type_setting(self, path, value):
         self.press("#more")
         self.change(self.retype, f"[data-key='{path}']", value)

@@ -21,9 +21,6 @@ class Documents(Comparing):
     def edit(self):
         self.change(self.type, "#map [data-key='api e1']", "20", Keys.ENTER)
 
-    def retype(self, selector, value):
-        self.find(selector).send_keys(Keys.CONTROL, "a", Keys.NULL, value, Keys.ENTER)
-
     def test_a_cluster_outlasts_other_tabs_a_reload_and_a_new_visit(self):
         self.open()
         self.edit()
@@ -217,7 +214,7 @@ class AnySequence(Comparing):
         rtt = draw.choice([rtt for rtt in range(1, 60) if rtt != model.rtts[sites]])
         nodes = " ".join(MEMBERS[site] for site in sites.split())
         field = f"#map [data-key='{nodes}']" if view == "cluster" else f"#side-A [data-key='{sites}']"
-        self.change(self.find(field).send_keys, Keys.CONTROL, "a", Keys.NULL, str(rtt), Keys.ENTER)
+        self.change(self.retype, field, str(rtt))
         return model.edit(model.rtts | {sites: rtt}, model.cut)
 
     def act(self, model, draw):

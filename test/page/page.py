@@ -10,6 +10,7 @@ import hands
 from places import ROOT
 from selenium.webdriver import ActionChains
 from selenium.webdriver.common.by import By
+from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.ui import WebDriverWait
 
 # The closed form in analysis/closed-form, on the thesis' links, with disks that cost nothing.
@@ -111,6 +112,10 @@ class Page(unittest.TestCase):
         self.hand.enter(self.find(selector))
         self.wait(lambda: self.browser.switch_to.active_element == self.find(selector))
         ActionChains(self.browser).send_keys(*keys).perform()
+
+    def retype(self, selector, value):
+        self.find(selector).send_keys(Keys.CONTROL, "a")
+        ActionChains(self.browser).send_keys(value, Keys.ENTER).perform()
 
     def paste(self, text):
         """Firefox ignores the clipboardData that is passed to an event's constructor."""
