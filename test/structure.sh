@@ -62,7 +62,7 @@ case ${1:-} in
         [[ -z $found ]] || fail "These name a fault. Use its effects (shared/run/history.ts):"$'\n'"$found"
         ;;
     writes)
-        allowed='model/base/(file|output-file)\.|analysis/real/emulate/|analysis/process/subprocess\.cc|analysis/app/server/page-server\.cc' # own files
+        allowed='model/base/(file|output-file)\.|analysis/real/emulate/|analysis/process/subprocess\.cc|analysis/app/server/(page-server|web-engine)\.cc' # own files
         allowed+='|analysis/study/lab/lab-directories\.cc:.*ios::app|analysis/output/figure\.cc:.*rename\(file, old\)' # these lose nothing
         allowed+='|model/transport/tcp/wan-builder\.cc|analysis/study/sweep/(database-file|merge)\.cc' # these follow CheckOutputs
         found=$(grep -rnE 'WriteFileAtomically|PendingFile|ofstream|fopen|O_CREAT|::(unlink|rename|copy|copy_file|remove_all)\(|(fs|filesystem)::remove\(' \

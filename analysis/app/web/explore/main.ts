@@ -6,14 +6,14 @@ import { CompareView } from "./compare/view";
 import { Player } from "./core/player";
 import { Session } from "./core/session";
 import { state, update } from "./core/state";
-import { Works } from "./core/works";
+import { Works } from "./document/works";
 import { startEngines } from "./engine/engines";
 import type { Course } from "./lessons/course";
 import { Labs } from "./lessons/labs";
 import { showLessons } from "./lessons/panel";
 import { signIn } from "./lessons/sign-in";
-import type { Task } from "./lessons/task";
-import { type Given, Opener } from "./link/opener";
+import type { Task } from "./core/task";
+import { type Given, LinkOpener } from "./navigation/opener";
 import { ClusterMap } from "./map/map";
 import { Menu } from "./map/menu";
 import { showEvidence } from "./navigation/evidence";
@@ -48,7 +48,7 @@ const show = (task?: Task) => {
   const adviser = new Adviser(ask);
   const labs = new Labs(ask, course);
   const works = new Works(JSON.stringify(start));
-  const opener = new Opener(ask, adviser, labs, works, { start, first: given.first, tables, course });
+  const opener = new LinkOpener(ask, adviser, labs, works, { start, first: given.first, tables, course });
   const session = new Session(ask, works, opener, async (work, route) => ({
     lab: route.lab ? await labs.task(route.lab) : undefined,
     ...(await adviser.place(work, route)),
@@ -58,7 +58,8 @@ const show = (task?: Task) => {
 
   find("screen").before(hatching());
   showTabs(session);
-  const compare = new CompareView(session, ask, menu, new Gallery(session, ask, works));
+  const gallery = new Gallery(session, ask, works);
+  const compare = new CompareView(session, ask, menu, (take) => gallery.pick(take));
   showSave(session, ask, menu, compare);
   showHeader(session);
   showAnswer(session);

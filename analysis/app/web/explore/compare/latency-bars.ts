@@ -8,7 +8,7 @@ import { stretchesOf } from "../../shared/look/charts";
 import type { Cluster } from "../../shared/run/cluster";
 import { siteOfNode } from "../../shared/run/sites";
 import type { Path, Result, Setup } from "./pair/answers";
-import { type Both, SIDES } from "./pair/pairs";
+import { type Both, SIDES } from "../document/pairs";
 import { failuresOf, isThesis } from "./pair/wording";
 
 const KEY = {

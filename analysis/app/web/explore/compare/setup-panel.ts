@@ -6,16 +6,18 @@ import { badge } from "../../shared/chart/badge";
 import { bySite, nodesIn } from "../../shared/run/sites";
 import type { Session } from "../core/session";
 import { complain, state } from "../core/state";
-import type { Pair, SideName } from "../core/work";
+import type { Pair, SideName } from "../document/work";
 import type { Item, Menu } from "../map/menu";
-import type { Gallery } from "../navigation/gallery";
 import type { Result, Setup } from "./pair/answers";
 import { differencesOf, settingOf } from "./pair/differences";
 import type { Edits } from "./pair/edits";
-import { type Both, both, linkedSides, otherOf, pairOf, SIDES, withSideAsCluster } from "./pair/pairs";
+import { type Both, both, linkedSides, otherOf, pairOf, SIDES, withSideAsCluster } from "../document/pairs";
 import { orderOf, SideMap } from "./side-map";
 import type { Simulations } from "./pair/simulations";
 import { titleOf } from "./pair/wording";
+
+/** Lets the user choose a built-in scenario. */
+export type PickExample = (take: (title: string, scenario: string) => void) => void;
 
 /** How long the slowest request takes on screen, in ms. */
 const ON_SCREEN = 3500;
@@ -73,7 +75,7 @@ export class SetupPanel {
     private readonly simulations: Simulations,
     private readonly edits: Edits,
     private readonly menu: Menu,
-    private readonly gallery: Gallery,
+    private readonly pickExample: PickExample,
   ) {
     set(this.moving, { change: () => this.animate() });
   }
@@ -167,7 +169,7 @@ export class SetupPanel {
       [`Copy of ${other}`, "the same scenario", () => this.edits.copy(side, false)],
       [`${other} with a leader proxy`, "next to each API server", () => this.edits.copy(side, true)],
       ...(isClusterShown && !state.work.opening ? [] : [takeCluster]),
-      ["Example…", "a built-in scenario", () => this.gallery.pick(choose)],
+      ["Example…", "a built-in scenario", () => this.pickExample(choose)],
       ["Open a file…", "a scenario in YAML or JSON", () => picker.click()],
       [
         `Save ${side}.json`,

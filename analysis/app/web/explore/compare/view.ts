@@ -9,21 +9,29 @@ import { badge, writeBadged } from "../../shared/chart/badge";
 import { toast } from "../../shared/look/frame";
 import type { Review } from "../../shared/review/review";
 import type { Headline } from "../../shared/story/headline";
-import { isLesson } from "../core/route";
+import { isLesson } from "../document/route";
 import type { Session } from "../core/session";
 import { state, watch } from "../core/state";
 import type { Ask } from "../engine/engines";
-import type { CompareSettings, Pair, SideName } from "../core/work";
+import type { CompareSettings, Pair, SideName } from "../document/work";
 import type { Menu } from "../map/menu";
-import type { Gallery } from "../navigation/gallery";
 import { headedTable, summaryOf } from "../parts/summary";
 import { FailuresPane } from "./failures/pane";
 import type { Result, Setup, Verdict } from "./pair/answers";
 import { settingOf } from "./pair/differences";
 import { Edits, type Model } from "./pair/edits";
 import { latencyBarsOf } from "./latency-bars";
-import { type Both, both, bothAwaited, linkedSides, otherOf, pairOf, SIDES, withPinnedCluster } from "./pair/pairs";
-import { SetupPanel } from "./setup-panel";
+import {
+  type Both,
+  both,
+  bothAwaited,
+  linkedSides,
+  otherOf,
+  pairOf,
+  SIDES,
+  withPinnedCluster,
+} from "../document/pairs";
+import { type PickExample, SetupPanel } from "./setup-panel";
 import { askedSide, Simulations } from "./pair/simulations";
 import { VaryPane } from "./vary/pane";
 import { failuresOf, headlineOf, isThesis, mismatchOf, noteOf, speedOf, titleOf } from "./pair/wording";
@@ -59,10 +67,10 @@ export class CompareView {
   private following = Promise.resolve();
   private drawMaps = () => {};
 
-  constructor(session: Session, ask: Ask, menu: Menu, gallery: Gallery) {
+  constructor(session: Session, ask: Ask, menu: Menu, pickExample: PickExample) {
     this.simulations = new Simulations(ask);
     this.edits = new Edits(session, this.simulations, () => this.drawMaps());
-    this.panel = new SetupPanel(session, this.simulations, this.edits, menu, gallery);
+    this.panel = new SetupPanel(session, this.simulations, this.edits, menu, pickExample);
     this.vary = new VaryPane(this.simulations, this.edits);
     this.failures = new FailuresPane(session, this.simulations.reviewer, this.edits);
     const { edits } = this;

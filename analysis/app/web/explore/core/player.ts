@@ -2,7 +2,7 @@
 // Lets the time on screen pass: as fast as one reads, or one step at a time.
 import { clamp, isStill } from "../../shared/dom";
 import { INSTANT, latest } from "../../shared/run/members";
-import { playsRun } from "./route";
+import { playsRun } from "../document/route";
 import type { Session } from "./session";
 import { state, update, watch } from "./state";
 import { LONGEST_FRAME, readingTime, STILL_AT, type Step } from "../../shared/story/step";

@@ -3,17 +3,28 @@
 // document is saved, then shown, and then its cluster is simulated.
 import { isStill } from "../../shared/dom";
 import type { Change } from "../../shared/run/cluster";
-import { withEditedCluster } from "../compare/pair/pairs";
+import { withEditedCluster } from "../document/pairs";
 import type { Ask } from "../engine/engines";
 import { Address, addressOf, type Entry } from "../link/address";
 import { fromLink, type Link } from "../link/link";
-import type { Opened, Opener } from "../link/opener";
-import { playsRun, type Route } from "./route";
+import { playsRun, type Route } from "../document/route";
 import { Simulation } from "./simulation";
 import { complain, type State, state, update, watch } from "./state";
-import { onSavedElsewhere } from "./storage";
-import type { Work } from "./work";
-import { isOwnKey, type Snapshot, type Works } from "./works";
+import { onSavedElsewhere } from "../document/storage";
+import type { Work } from "../document/work";
+import { isOwnKey, type Snapshot, type Works } from "../document/works";
+
+export interface Opened {
+  route: Route;
+  key: string;
+}
+
+export interface Opener {
+  /** Finds or makes the document of a link. @param home the one for a link that names only a tab */
+  open(link: Link, home?: string): Promise<Opened>;
+  /** What this page begins with. */
+  start(): Link;
+}
 
 /** What a view needs of the engine before it can show a document. */
 export type Derive = (work: Work, route: Route) => Promise<Partial<State>>;

@@ -6,7 +6,7 @@ import type { Told } from "../../shared/run/history";
 import { courseOf } from "../../shared/run/run";
 import { storyOf } from "../../shared/story/story";
 import type { Ask } from "../engine/engines";
-import { playsRun } from "./route";
+import { playsRun } from "../document/route";
 import { complain, state, update, watchRun } from "./state";
 
 type Progress = Partial<Told> & { ended: number; total: number };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // All that the page shows, in one place. Parts draw it; session.ts, simulation.ts and player.ts change most of it.
-import type { Task } from "../lessons/task";
-import { playsRun, type Route } from "./route";
-import type { Work } from "./work";
+import type { Task } from "./task";
+import { playsRun, type Route } from "../document/route";
+import type { Work } from "../document/work";
 import type { Places } from "../../shared/map/places";
 import type { Cluster } from "../../shared/run/cluster";
 import type { Operation, Run } from "../../shared/run/run";

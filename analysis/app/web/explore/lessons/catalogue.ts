@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The catalogue: every lesson on its shelf, with the student's progress.
 import { html } from "../../shared/dom";
-import { inBrowser } from "../core/storage";
+import { inBrowser } from "../document/storage";
 import { type Course, type Entry, type Kind, type Listed, linkTo, listOf, progressOf } from "./course";
 
 interface Shelf {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The lessons of the course by kind, and the student's progress in them.
-import type { Route } from "../core/route";
-import { inBrowser } from "../core/storage";
+import type { Route } from "../document/route";
+import { inBrowser } from "../document/storage";
 import { minutesOf } from "./lecture";
 import { LECTURES } from "./lectures";
 import { LESSONS } from "./lessons";
 import { STORIES } from "./stories";
-import type { Task } from "./task";
+import type { Task } from "../core/task";
 import type { Topic } from "./topics";
 
 /** The keys that name a lesson in a route. A topic or a lecture also shows a story, so those come first. */

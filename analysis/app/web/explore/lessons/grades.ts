@@ -3,19 +3,8 @@
 import { html, set, write } from "../../shared/dom";
 import { sum } from "../../shared/run/run";
 import { capital } from "../../shared/story/words";
+import type { Check, Question } from "../core/task";
 import { inline } from "./prose";
-
-export interface Question {
-  key: string;
-  ask: string;
-  choices: string[];
-  points: number;
-}
-
-export interface Check {
-  what: string;
-  points: number;
-}
 
 /** A line of the engine's response to "check". */
 export interface Grade {

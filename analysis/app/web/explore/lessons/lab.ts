@@ -9,7 +9,7 @@ import { type Course, type Kind, linkTo, listOf } from "./course";
 import { heading, nextLink } from "./frame";
 import type { Row } from "./grades";
 import { inline, paragraph } from "./prose";
-import type { Task } from "./task";
+import type { Task } from "../core/task";
 import type { Worksheet } from "./worksheet";
 
 const outline = (course: Course, { goal, topics, follows, afterwards }: Task) => {

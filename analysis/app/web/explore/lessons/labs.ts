@@ -3,7 +3,7 @@
 import { state } from "../core/state";
 import type { Ask } from "../engine/engines";
 import { type Course, keyOf } from "./course";
-import type { Task } from "./task";
+import type { Task } from "../core/task";
 import { checkedScenario } from "./worksheet";
 
 export class Labs {

@@ -5,7 +5,7 @@ import { find, html } from "../../shared/dom";
 import { latest } from "../../shared/run/members";
 import type { Session } from "../core/session";
 import { complain, state, watch, watchRun } from "../core/state";
-import { inBrowser, onSavedElsewhere } from "../core/storage";
+import { inBrowser, onSavedElsewhere } from "../document/storage";
 import { fromLink } from "../link/link";
 import { catalogueView } from "./catalogue";
 import { challengeView, showVerdict } from "./challenge";
@@ -17,7 +17,7 @@ import { LECTURES } from "./lectures";
 import { LESSONS } from "./lessons";
 import { paragraph } from "./prose";
 import { STORIES } from "./stories";
-import type { Task } from "./task";
+import type { Task } from "../core/task";
 import { topicView } from "./topics";
 import { Worksheet } from "./worksheet";
 

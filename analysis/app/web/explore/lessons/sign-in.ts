@@ -2,7 +2,7 @@
 // The first screen of a class page: a student enters their name or ID, and gets their variant of the lab.
 import { html, write } from "../../shared/dom";
 import type { Ask } from "../engine/engines";
-import type { Task } from "./task";
+import type { Task } from "../core/task";
 
 const UNKNOWN =
   "No student of this class has that name or ID, or several do. Try your student ID or email address, or ask your teacher.";

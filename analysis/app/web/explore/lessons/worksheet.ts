@@ -4,10 +4,10 @@ import { html, set, write } from "../../shared/dom";
 import { sum } from "../../shared/run/run";
 import type { Session } from "../core/session";
 import { state } from "../core/state";
-import { inBrowser } from "../core/storage";
+import { inBrowser } from "../document/storage";
 import { type Course, type Entry, keyOf, progressOf, saveProgress } from "./course";
 import { checkRow, type Grade, questionRow, type Result, type Row, resultOf } from "./grades";
-import type { Task } from "./task";
+import type { Task } from "../core/task";
 
 /** Each change starts from what is saved, so two browser tabs keep each other's answers. */
 interface Sheet {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The browser's history and the page's address. An entry of the history says where the user is, and only names the
 // document, so Back and Forward never change one. The address is a link to what is shown.
-import type { Route } from "../core/route";
-import type { Work } from "../core/work";
+import type { Route } from "../document/route";
+import type { Work } from "../document/work";
 import { toLink } from "./link";
 
 export interface Entry {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // What a link holds, and the link: "#1" and zlib's bytes of the JSON. They have a checksum, so that a damaged link is
 // noticed.
-import type { Route } from "../core/route";
-import type { Comparison, SideName, Work } from "../core/work";
+import type { Route } from "../document/route";
+import type { Comparison, SideName, Work } from "../document/work";
 import { fromBase64, through, toBase64 } from "./bytes";
 
 /** Any part of a document and a route, or the names from which opener.ts makes them. */

@@ -2,9 +2,10 @@
 // Import: logs, metrics and the output of tools from a real cluster become a verdict and a scenario.
 import { find, html, press, set, write, writeMessage } from "../../shared/dom";
 import { onPicked } from "../../shared/files";
+import type { Input, Reader } from "../core/reader";
 import type { Session } from "../core/session";
 import type { Ask } from "../engine/engines";
-import { type Input, inputsOf, type Reader } from "./pasted";
+import { inputsOf } from "./pasted";
 
 interface Imported {
   headline: string;

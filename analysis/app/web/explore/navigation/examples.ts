@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The built-in examples: comparisons, and the scenarios of `etcdlab run NAME`.
-import { builtInPair, SHORT_RUN, THESIS_PAIR } from "../compare/pair/pairs";
-import type { Pair } from "../core/work";
+import { builtInPair, SHORT_RUN, THESIS_PAIR } from "../document/pairs";
+import type { Pair } from "../document/work";
 import type { Link } from "../link/link";
 
 export const COMPARISONS: Record<string, [title: string, about: string, pair: Pair]> = {

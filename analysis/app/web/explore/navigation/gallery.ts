@@ -2,7 +2,7 @@
 // The picker of built-in examples, and of the user's saved work.
 import { find, html, press } from "../../shared/dom";
 import type { Session } from "../core/session";
-import type { Works } from "../core/works";
+import type { Works } from "../document/works";
 import type { Ask } from "../engine/engines";
 import { COMPARISONS, SCENARIOS, scenarioNamed } from "./examples";
 import { savedWorkView } from "./saved-work";

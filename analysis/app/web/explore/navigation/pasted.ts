@@ -1,20 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Text and files that are pasted or dropped anywhere. The engine decides what they are.
 import { textOf } from "../../shared/files";
+import type { Input, Reader } from "../core/reader";
 import type { Session } from "../core/session";
 import { complain } from "../core/state";
 import type { Ask } from "../engine/engines";
-
-export interface Input {
-  name?: string; // of a file
-  text: string;
-}
-
-/** A dialog that takes inputs. While it is open, it gets all of them. */
-export interface Reader {
-  dialog: HTMLDialogElement;
-  take(inputs: Input[]): void;
-}
 
 /** The start of a log shows what it is. This many characters also fit a table of 150 sites. */
 const RECOGNIZED_CHARACTERS = 150_000;

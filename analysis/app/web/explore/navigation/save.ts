@@ -5,7 +5,7 @@ import { fileLink } from "../../shared/files";
 import { toast } from "../../shared/look/frame";
 import { viewAsPage, viewAsPicture } from "../../shared/look/snapshot";
 import { usedCriteria } from "../compare/failures/fields";
-import { bothAwaited, pairOf, SIDES } from "../compare/pair/pairs";
+import { bothAwaited, pairOf, SIDES } from "../document/pairs";
 import { askedSide, type Simulations } from "../compare/pair/simulations";
 import { titleOf } from "../compare/pair/wording";
 import type { CompareView } from "../compare/view";

@@ -4,7 +4,7 @@ import { html, write } from "../../shared/dom";
 import type { Cluster } from "../../shared/run/cluster";
 import { list } from "../../shared/story/words";
 import { state } from "../core/state";
-import type { Works } from "../core/works";
+import type { Works } from "../document/works";
 import type { Ask } from "../engine/engines";
 
 const nameOf = ({ nodes }: Cluster) => {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The tabs of the header. They are views of one document, so switching changes nothing in it.
 import { find, html, set } from "../../shared/dom";
-import { isLesson, type View } from "../core/route";
+import { isLesson, type View } from "../document/route";
 import type { Session } from "../core/session";
 import { state, watch } from "../core/state";
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The latency at the current playback time: the headline, its bars, and the marks that an older link has pinned.
 import { find, html, isNarrow, press, refill, write, zoom } from "../../shared/dom";
-import type { Pinned } from "../core/work";
+import type { Pinned } from "../document/work";
 import { ailmentsOf, whyDown } from "../../shared/map/node";
 import { shortNames } from "../../shared/map/short-names";
 import { latest, momentOf, votersOf } from "../../shared/run/members";

@@ -8,7 +8,7 @@ import type { Run } from "../../shared/run/run";
 import { capital } from "../../shared/story/words";
 import type { Session } from "../core/session";
 import { complain, state, watch, watchRun } from "../core/state";
-import { withEditedCluster } from "../compare/pair/pairs";
+import { withEditedCluster } from "../document/pairs";
 import { startOver } from "../lessons/lab";
 import { isOffered } from "../lessons/labs";
 import { toast } from "../../shared/look/frame";

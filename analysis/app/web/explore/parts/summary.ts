@@ -3,7 +3,7 @@
 import { find, html } from "../../shared/dom";
 import type { Summary } from "../compare/pair/answers";
 import type { Simulations } from "../compare/pair/simulations";
-import { isLesson } from "../core/route";
+import { isLesson } from "../document/route";
 import { state, watch } from "../core/state";
 
 const heading = (text: string, scope: string) => (text ? html("th", { scope }, text) : html("td"));

@@ -5,9 +5,9 @@ import { toast } from "../../shared/look/frame";
 import type { Advice, AdviceQuestion, Choice, Placement } from "../../shared/run/advice";
 import type { Change } from "../../shared/run/cluster";
 import { list } from "../../shared/story/words";
-import type { Route } from "../core/route";
+import type { Route } from "../document/route";
 import { complain, type State, state, update, watch } from "../core/state";
-import type { Work } from "../core/work";
+import type { Work } from "../document/work";
 import type { Ask } from "../engine/engines";
 import { choicesOf, chosen, leaderChange, type RunOfPlacement, runChanges, withNodesOf } from "./placement";
 

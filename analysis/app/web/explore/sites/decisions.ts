@@ -2,14 +2,14 @@
 // What people decide about sites. Each decision is an edit of the document: another placement moves its cluster,
 // and a leader or a power cut changes it.
 import type { Change } from "../../shared/run/cluster";
-import { withEditedCluster } from "../compare/pair/pairs";
+import { withEditedCluster } from "../document/pairs";
 import type { Item } from "../map/menu";
 import { toast } from "../../shared/look/frame";
 import type { Player } from "../core/player";
 import type { Run } from "../../shared/run/run";
 import type { Session } from "../core/session";
 import { state, watch } from "../core/state";
-import type { Work } from "../core/work";
+import type { Work } from "../document/work";
 import { ms, seconds } from "../../shared/story/words";
 import type { Advice, AdviceQuestion, Choice, Site } from "../../shared/run/advice";
 import type { Adviser } from "./adviser";

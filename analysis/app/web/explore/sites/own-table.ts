@@ -4,7 +4,7 @@ import { find, html, press, set, write, writeMessage } from "../../shared/dom";
 import { onPicked, textOf } from "../../shared/files";
 import type { Session } from "../core/session";
 import { state } from "../core/state";
-import type { Reader } from "../navigation/pasted";
+import type { Reader } from "../core/reader";
 import { ms } from "../../shared/story/words";
 import type { Advice, AdviceQuestion } from "../../shared/run/advice";
 import type { Adviser } from "./adviser";

@@ -4,7 +4,7 @@ import { html, set } from "../../../shared/dom";
 import { toast } from "../../../shared/look/frame";
 import type { Failure, Review, Score } from "../../../shared/review/review";
 import type { Extras } from "../../../shared/review/table";
-import type { Criteria, Rate } from "../../core/work";
+import type { Criteria, Rate } from "../../document/work";
 
 export type ChangeCriteria = (more: (before: Criteria) => Criteria) => void;
 

@@ -5,9 +5,9 @@ import type { Review } from "../../../shared/review/review";
 import { ReviewView } from "../../../shared/review/view";
 import type { Session } from "../../core/session";
 import { state } from "../../core/state";
-import type { Criteria } from "../../core/work";
+import type { Criteria } from "../../document/work";
 import type { Edits } from "../pair/edits";
-import { pairOf } from "../pair/pairs";
+import { pairOf } from "../../document/pairs";
 import { type ChangeCriteria, fieldsOf, usedCriteria } from "./fields";
 import type { Reviewer, ReviewRequest } from "../pair/reviewer";
 

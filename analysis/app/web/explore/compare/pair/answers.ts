@@ -3,7 +3,7 @@
 import type { Install } from "../../../shared/chart/installs";
 import type { Cluster } from "../../../shared/run/cluster";
 import type { Timeline } from "../../../shared/run/timeline";
-import type { SideName } from "../../core/work";
+import type { SideName } from "../../document/work";
 
 export interface NamedSetting {
   path: string; // as `--set` takes it

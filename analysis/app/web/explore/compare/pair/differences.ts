@@ -2,7 +2,7 @@
 // The settings in which two scenarios differ.
 import { nodesIn, siteOfNode } from "../../../shared/run/sites";
 import type { NamedSetting, Setup } from "./answers";
-import { type Both, both, SIDES } from "./pairs";
+import { type Both, both, SIDES } from "../../document/pairs";
 
 interface Difference extends Both<string> {
   path: string;

@@ -4,9 +4,9 @@ import type { Change, Link } from "../../../shared/run/cluster";
 import { bySite, nodesIn } from "../../../shared/run/sites";
 import type { Session } from "../../core/session";
 import { state } from "../../core/state";
-import type { Pair, SideName } from "../../core/work";
+import type { Pair, SideName } from "../../document/work";
 import type { Setup } from "./answers";
-import { both, bothAwaited, edited, otherOf, pairOf, withPair } from "./pairs";
+import { both, bothAwaited, edited, otherOf, pairOf, withPair } from "../../document/pairs";
 import type { Simulations } from "./simulations";
 
 export type Model = "etcd" | "thesis";

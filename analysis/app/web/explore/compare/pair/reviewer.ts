@@ -3,7 +3,7 @@
 import type { Review } from "../../../shared/review/review";
 import type { Ask } from "../../engine/engines";
 import { inParallel } from "../../engine/parallel";
-import type { Criteria } from "../../core/work";
+import type { Criteria } from "../../document/work";
 
 export interface ReviewRequest extends Criteria {
   sides: { scenario: string; settings: string[]; title: string }[];

@@ -2,10 +2,10 @@
 // The requests that Compare makes of the engine. Answers are kept, so that Undo and the switches need no simulation.
 import type { Change } from "../../../shared/run/cluster";
 import type { Ask } from "../../engine/engines";
-import type { Pair, SideName } from "../../core/work";
+import type { Pair, SideName } from "../../document/work";
 import { Reviewer } from "./reviewer";
 import type { Finding, Point, Result, Setup, Verdict } from "./answers";
-import { type Both, bothAwaited, SIDES } from "./pairs";
+import { type Both, bothAwaited, SIDES } from "../../document/pairs";
 
 /** Enough for several sweeps of 210 runs. */
 const MOST_KEPT = 2000;

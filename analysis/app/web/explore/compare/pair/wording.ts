@@ -3,10 +3,10 @@
 import { measuredText, timeText } from "../../../shared/chart/breakdown";
 import type { Headline } from "../../../shared/story/headline";
 import { capital, count, figure } from "../../../shared/story/words";
-import type { Pair, SideName } from "../../core/work";
+import type { Pair, SideName } from "../../document/work";
 import type { Result, Setup, Verdict } from "./answers";
 import { differencesOf, settingOf } from "./differences";
-import { type Both, both, SIDES } from "./pairs";
+import { type Both, both, SIDES } from "../../document/pairs";
 
 const routingOf = (setup: Setup) => {
   const { endpoints, proxy } = setup.cluster;

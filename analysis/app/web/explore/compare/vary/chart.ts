@@ -5,9 +5,9 @@ import { heightsOf, type Scale, scaleOf, ticksOf } from "../../../shared/chart/s
 import { NARROW, type Picture } from "../../../shared/chart/sheet";
 import { label, Row, shortened, widthOf } from "../../../shared/chart/words";
 import { svg } from "../../../shared/dom";
-import type { SideName } from "../../core/work";
+import type { SideName } from "../../document/work";
 import type { Finding, Metric } from "../pair/answers";
-import { type Both, otherOf } from "../pair/pairs";
+import { type Both, otherOf } from "../../document/pairs";
 import type { CurvePoint } from "./curves";
 import type { Range } from "./range";
 import { amountOf, withUnit } from "./wording";

@@ -2,7 +2,7 @@
 // A sweep as a table, as CSV, and as the commands that repeat it.
 import { html } from "../../../shared/dom";
 import { csvOf } from "../../../shared/files";
-import type { SideName } from "../../core/work";
+import type { SideName } from "../../document/work";
 import type { Setup } from "../pair/answers";
 import { readable, settingOf } from "../pair/differences";
 import type { Curves } from "./chart";

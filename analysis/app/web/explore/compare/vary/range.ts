@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Which setting is varied, and over which values.
 import { siteOfNode } from "../../../shared/run/sites";
-import type { Varied } from "../../core/work";
+import type { Varied } from "../../document/work";
 import type { NamedSetting, Setup } from "../pair/answers";
 import { settingOf } from "../pair/differences";
-import type { Both } from "../pair/pairs";
+import type { Both } from "../../document/pairs";
 
 export interface Range {
   setting: NamedSetting;

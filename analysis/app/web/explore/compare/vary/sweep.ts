@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Simulates each side at each value with several seeds, in the background.
 import { inParallel } from "../../engine/parallel";
-import type { Pair } from "../../core/work";
+import type { Pair } from "../../document/work";
 import type { Finding, NamedSetting, Setup, Verdict } from "../pair/answers";
 import { settingOf } from "../pair/differences";
-import { type Both, both, SHORT_RUN, SIDES } from "../pair/pairs";
+import { type Both, both, SHORT_RUN, SIDES } from "../../document/pairs";
 import type { Simulations } from "../pair/simulations";
 import { type CurvePoint, pointOf, type Sample } from "./curves";
 import type { Range } from "./range";

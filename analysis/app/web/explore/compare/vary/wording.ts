@@ -2,7 +2,7 @@
 // The headline of a sweep.
 import type { Headline } from "../../../shared/story/headline";
 import type { Finding } from "../pair/answers";
-import type { Both } from "../pair/pairs";
+import type { Both } from "../../document/pairs";
 import type { CurvePoint } from "./curves";
 import type { Range } from "./range";
 

@@ -1,6 +1,17 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // A lab as the engine describes it.
-import type { Check, Question } from "./grades";
+
+export interface Question {
+  key: string;
+  ask: string;
+  choices: string[];
+  points: number;
+}
+
+export interface Check {
+  what: string;
+  points: number;
+}
 
 export interface Task {
   name: string;

@@ -2,9 +2,10 @@
 // From a link to a route and a document. What a link holds becomes a new document, so it replaces none.
 import { toast } from "../../shared/look/frame";
 import type { Change } from "../../shared/run/cluster";
-import { isLesson, type Route, type View } from "../core/route";
-import type { Comparison, Work } from "../core/work";
-import { newOwnKey, newSceneKey, type Works } from "../core/works";
+import { isLesson, type View } from "../document/route";
+import type { Comparison, Work } from "../document/work";
+import { newOwnKey, newSceneKey, type Works } from "../document/works";
+import type { Opened, Opener } from "../core/session";
 import type { Ask } from "../engine/engines";
 import type { Course } from "../lessons/course";
 import type { Labs } from "../lessons/labs";
@@ -12,15 +13,10 @@ import { partOf } from "../lessons/lecture";
 import { LECTURES } from "../lessons/lectures";
 import { LESSONS } from "../lessons/lessons";
 import { STORIES } from "../lessons/stories";
-import { withExample } from "../navigation/examples";
+import { withExample } from "./examples";
 import type { Adviser } from "../sites/adviser";
 import type { Example } from "../sites/tables";
-import type { Link } from "./link";
-
-export interface Opened {
-  route: Route;
-  key: string;
-}
+import type { Link } from "../link/link";
 
 /** What the program gives the web app. */
 export interface Given {
@@ -58,7 +54,7 @@ const withCluster = ({ side, compare, ...link }: Link): Link => {
   return { scenario, ...link, compare: { ...comparison, [linked]: { title } } };
 };
 
-export class Opener {
+export class LinkOpener implements Opener {
   constructor(
     private readonly ask: Ask,
     private readonly adviser: Adviser,
@@ -67,7 +63,6 @@ export class Opener {
     private readonly given: Given,
   ) {}
 
-  /** @param home the document for a link that names only a tab */
   async open(asked: Link, home?: string): Promise<Opened> {
     const link = withCluster(withExample(asked));
     const { task } = this.given.course;
@@ -79,7 +74,6 @@ export class Opener {
     return this.create(shown);
   }
 
-  /** The document with which this page begins. */
   start(): Link {
     const { start, first } = this.given;
     if (start.sites) return { sites: start.sites };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The pair of scenarios in a document. One side, or both, is the document's cluster until it gets a scenario of its own.
-import type { Comparison, Pair, Side, SideName, Work } from "../../core/work";
+import type { Comparison, Pair, Side, SideName, Work } from "./work";
 
 export const SIDES: SideName[] = ["A", "B"];
 
