@@ -3,7 +3,7 @@ set(ETCDLAB_VERSION 0.7.0)
 
 # Precompiled: what many files include and takes long to parse (a third of the build's time).
 set(ETCDLAB_STANDARD_HEADERS <algorithm> <chrono> <deque> <filesystem> <functional> <map> <memory> <optional> <set>
-    <sstream> <stdexcept> <string> <unordered_map> <variant> <vector> <nlohmann/json.hpp>)
+    <sstream> <stdexcept> <string> <unordered_map> <variant> <vector> <fmt/core.h> <nlohmann/json.hpp>)
 
 # The source folders. Only those in the right column may include ns-3, and three headers of model/base that they use. The tests of
 # the others are linked without it.
@@ -129,21 +129,29 @@ target_precompile_headers(etcdlab-pure-first PRIVATE ${ETCDLAB_STANDARD_HEADERS}
 
 add_library(etcdlab-simulated-first OBJECT ${ETCDLAB_SIMULATED_FIRST})
 target_link_libraries(etcdlab-simulated-first PUBLIC etcdlab-pure-first etcdlab-ns3)
-target_precompile_headers(etcdlab-simulated-first PRIVATE model/ns3-headers.h)
+target_precompile_headers(etcdlab-simulated-first PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
 
 add_library(etcdlab-studies-first OBJECT EXCLUDE_FROM_ALL ${ETCDLAB_STUDIES_FIRST})
 target_link_libraries(etcdlab-studies-first PUBLIC etcdlab-pure-first)
+target_compile_options(etcdlab-studies-first PRIVATE ${ETCDLAB_LIBRARY_FLAGS})
 target_precompile_headers(etcdlab-studies-first REUSE_FROM etcdlab-pure-first)
-etcdlab_join_by_folder(etcdlab-studies-first)
+etcdlab_join_by_folder(etcdlab-studies-first analysis)
 
-set(ETCDLAB_JOINED_TREES model/etcd model/kubernetes model/transport)
+# The groups of the unity build. The first two are the engine, which every message passes.
+set(ETCDLAB_MEMBER_TREES "model/(etcd|raft|storage|simulator)")
+set(ETCDLAB_NETWORK_TREES "model/(transport|client|proxy|workload|distribution)")
+set(ETCDLAB_LIBRARY_TREES ${ETCDLAB_MEMBER_TREES} ${ETCDLAB_NETWORK_TREES} model helper
+    "analysis/(check|metric|results/length|results/numbers)" analysis)
 foreach(part pure simulated)
     string(TOUPPER ETCDLAB_${part} sources)
     add_library(etcdlab-${part} OBJECT ${${sources}})
     target_link_libraries(etcdlab-${part} PUBLIC etcdlab-${part}-first)
     target_precompile_headers(etcdlab-${part} REUSE_FROM etcdlab-${part}-first)
     foreach(target etcdlab-${part}-first etcdlab-${part})
-        etcdlab_join_by_folder(${target} ${ETCDLAB_JOINED_TREES})
+        etcdlab_join_by_folder(${target} ${ETCDLAB_LIBRARY_TREES})
+        target_compile_options(${target} PRIVATE ${ETCDLAB_LIBRARY_FLAGS})
+        etcdlab_compile_group(${target} ${ETCDLAB_MEMBER_TREES} ${ETCDLAB_ENGINE_FLAGS})
+        etcdlab_compile_group(${target} ${ETCDLAB_NETWORK_TREES} ${ETCDLAB_ENGINE_FLAGS})
     endforeach()
 endforeach()
 add_dependencies(etcdlab-pure etcdlab-commit)
@@ -184,12 +192,12 @@ endif()
 add_library(etcdlab-studies OBJECT ${ETCDLAB_STUDIES})
 target_link_libraries(etcdlab-studies PUBLIC etcdlab-pure ${SQLITECPP_LIBRARY} SQLite3::SQLite3 ${YAML_LIBRARY})
 target_compile_options(etcdlab-studies PRIVATE ${ETCDLAB_COMMAND_FLAGS})
-target_precompile_headers(etcdlab-studies PRIVATE ${ETCDLAB_STANDARD_HEADERS} <fmt/core.h>)
+target_precompile_headers(etcdlab-studies PRIVATE ${ETCDLAB_STANDARD_HEADERS})
 
 add_library(etcdlab-analysis OBJECT ${ETCDLAB_ANALYSIS})
 target_link_libraries(etcdlab-analysis PUBLIC etcdlab-studies etcdlab-simulated)
 target_compile_options(etcdlab-analysis PRIVATE ${ETCDLAB_COMMAND_FLAGS})
-target_precompile_headers(etcdlab-analysis PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS} <fmt/core.h>)
+target_precompile_headers(etcdlab-analysis PRIVATE model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
 
 file(GLOB commands CONFIGURE_DEPENDS analysis/app/cli/*.cc)
 list(FILTER commands EXCLUDE REGEX "/(first-table|own-main)\\.cc$")
@@ -198,13 +206,13 @@ target_link_libraries(etcdlab-commands PRIVATE etcdlab-analysis CLI11::CLI11)
 target_compile_options(etcdlab-commands PRIVATE ${ETCDLAB_COMMAND_FLAGS})
 target_precompile_headers(etcdlab-commands REUSE_FROM etcdlab-analysis)
 
-# The two large studies stay groups of their own, which test/sanitizers replaces.
-etcdlab_join_by_folder(etcdlab-studies analysis/input analysis/output analysis/report analysis/study/advise analysis/study/sweep analysis/study)
+set(ETCDLAB_STUDIES_TREES analysis/report "analysis/study/(advise|sweep)" analysis/study "analysis/(input|real)" "analysis|helper")
+etcdlab_join_by_folder(etcdlab-studies ${ETCDLAB_STUDIES_TREES})
 block()
     if(ETCDLAB_UNITY_BYTES) # Asio, Beast and CLI11 take half of the time that an edit may cost
         math(EXPR ETCDLAB_UNITY_BYTES "${ETCDLAB_UNITY_BYTES} / 2")
     endif()
-    etcdlab_join_by_folder(etcdlab-analysis)
+    etcdlab_join_by_folder(etcdlab-analysis analysis/real analysis)
     etcdlab_join_by_folder(etcdlab-commands)
 endblock()
 
@@ -231,10 +239,12 @@ add_dependencies(etcdlab etcdlab-library etcdlab-main) # so that `cmake --instal
 # Quickstart's first program, and one as an ns-3 user would write it.
 add_executable(first-table analysis/app/cli/first-table.cc)
 target_link_libraries(first-table PRIVATE etcdlab-simulated-first etcdlab-pure-first etcdlab-studies-first)
-target_precompile_headers(first-table REUSE_FROM etcdlab-simulated-first)
 add_executable(seed-topology scenarios/seed-topology.cc)
 target_link_libraries(seed-topology PRIVATE ${ETCDLAB_LIBRARY_PARTS})
-target_precompile_headers(seed-topology REUSE_FROM etcdlab-simulated-first)
+foreach(target first-table seed-topology)
+    target_compile_options(${target} PRIVATE ${ETCDLAB_LIBRARY_FLAGS})
+    target_precompile_headers(${target} REUSE_FROM etcdlab-simulated-first)
+endforeach()
 
 # The client that `etcdlab emulate` starts: a program of its own, because libgrpc takes longer to load than a simulation to run.
 find_library(GRPC_LIBRARY grpc++)

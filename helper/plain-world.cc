@@ -300,8 +300,7 @@ PlainWorld::ReportProgress(const Progress& progress)
                              : std::max(m_progressInterval / 2, Duration(1us));
     progress(RequestsEnded(), m_scenario.workload.duration > Duration{0} ? 0 : total);
     m_progressed = std::chrono::steady_clock::now();
-    ns3::Simulator::Schedule(
-        ToTime(m_progressInterval), &PlainWorld::ReportProgress, this, progress);
+    RunAfter(m_progressInterval, [this, progress] { ReportProgress(progress); });
 }
 
 void

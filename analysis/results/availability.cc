@@ -2,6 +2,7 @@
 #include "analysis/results/availability.h"
 
 #include "analysis/results/summary-visitor.h"
+#include "analysis/results/numbers/statistics.h"
 
 #include <algorithm>
 #include <map>
@@ -97,13 +98,15 @@ ProbeSucceeded(const kube::ApiRequest& probe)
 ApiOutages
 FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed, Duration deadline)
 {
-    auto probes = ProbesAmong(requests);
-    std::ranges::sort(probes, {}, &kube::ApiRequest::start);
     ApiOutages outages{deadline, {}, {}};
     std::vector<Duration> successes = {probed.start, probed.end};
     std::vector<Window> bad;
-    for (const auto& probe : probes)
+    for (const auto& probe : requests)
     {
+        if (probe.component != kube::PROBE_COMPONENT)
+        {
+            continue;
+        }
         if (ProbeSucceeded(probe))
         {
             successes.push_back(std::min(probe.end, probed.end));
@@ -113,7 +116,7 @@ FindApiOutages(const std::vector<kube::ApiRequest>& requests, Window probed, Dur
             bad.push_back({probe.start, std::min(probe.start + kube::PROBE_INTERVAL, probed.end)});
         }
     }
-    std::ranges::sort(successes);
+    SortSamples(successes);
     for (std::size_t i = 1; i < successes.size(); ++i)
     {
         if (successes[i] - successes[i - 1] > outages.threshold + kube::PROBE_INTERVAL)

@@ -131,7 +131,7 @@ SentRequestsOf(const Scenario& scenario, const RunResult& result)
     for (const auto& request : result.requests)
     {
         // Only another one's load reaches an API server that has joined.
-        const auto own = std::ranges::find(nodes, request.client) - nodes.begin();
+        const auto own = std::ranges::find(nodes, request.client.Text()) - nodes.begin();
         const auto sender =
             own < std::ssize(nodes) ? own : std::max<std::int64_t>(0, request.movedFrom);
         sent.push_back(OutlineOf(request, static_cast<std::uint32_t>(sender)));

@@ -37,7 +37,7 @@ constexpr double MINIMUMS_WAITED = 30;
 /// The latencies of an operation's measured requests.
 struct Waits
 {
-    std::map<std::string, std::vector<Duration>> answered; //!< by member, and of ALL_MEMBERS
+    std::map<Symbol, std::vector<Duration>> answered; //!< by member
     std::vector<Duration> timedOut;
     std::vector<Duration> failed; //!< with other errors
 };
@@ -58,7 +58,7 @@ InVain(Waits& waits, const LatencyStatistics& answered)
 }
 
 void
-AddLatencies(std::map<std::string, Waits> waits,
+AddLatencies(std::map<Symbol, Waits> waits,
              const std::vector<std::string>& quantiles,
              Summary& summary)
 {
@@ -67,18 +67,17 @@ AddLatencies(std::map<std::string, Waits> waits,
         const auto statistics = [&quantiles](std::vector<Duration> latencies) {
             return Rounded(MakeStatistics(std::move(latencies), quantiles));
         };
-        const bool failed = waited.timedOut.size() + waited.failed.size() > 0;
-        auto all = failed ? waited.answered[ALL_MEMBERS] : std::vector<Duration>{};
+        std::vector<Duration> all;
         for (auto& [member, latencies] : waited.answered)
         {
-            if (!latencies.empty())
-            {
-                summary.latency[operation][member] = statistics(std::move(latencies));
-            }
+            all.insert(all.end(), latencies.begin(), latencies.end());
+            summary.latency[operation][member] = statistics(std::move(latencies));
         }
-        const auto found = summary.latency.find(operation);
-        const auto answered =
-            found == summary.latency.end() ? LatencyStatistics{} : found->second.at(ALL_MEMBERS);
+        const auto answered = statistics(all);
+        if (!all.empty())
+        {
+            summary.latency[operation][ALL_MEMBERS] = answered;
+        }
         const auto inVain = InVain(waited, answered);
         all.insert(all.end(), inVain.begin(), inVain.end());
         if (answered.count + inVain.size() > 0)
@@ -95,10 +94,10 @@ AddRequests(const std::vector<RequestRecord>& requests,
             const std::vector<std::string>& quantiles,
             Summary& summary)
 {
-    std::map<std::string, Waits> waits;
+    std::map<Symbol, Waits> waits;
     for (const RequestRecord& request : requests)
     {
-        const bool ok = request.outcome == "ok";
+        const bool ok = Succeeded(&request);
         if (request.warmup)
         {
             ++summary.warmup;
@@ -109,9 +108,7 @@ AddRequests(const std::vector<RequestRecord>& requests,
         if (ok)
         {
             ++summary.ok;
-            auto& answered = waits[request.operation].answered;
-            answered[ALL_MEMBERS].push_back(latency);
-            answered[request.member].push_back(latency);
+            waits[request.operation].answered[request.member].push_back(latency);
             continue;
         }
         ++summary.failed;
@@ -144,10 +141,13 @@ AddPhases(const RunResult& result, const std::vector<std::string>& quantiles, Su
     const auto phases = RequestsByPhase(result);
     for (const auto& [phase, kinds] : phases)
     {
+        const auto& all = kinds.at(PHASE_ALL);
+        const auto ofAll = StatisticsOfRequests(all, quantiles);
         for (const auto& [kind, requests] : kinds)
         {
-            summary.phases[phase][kind] = StatisticsOfRequests(requests, quantiles);
-            std::ranges::copy(requests, std::back_inserter(ofRun[kind]));
+            summary.phases[phase][kind] =
+                requests.size() == all.size() ? ofAll : StatisticsOfRequests(requests, quantiles);
+            ofRun[kind].insert(ofRun[kind].end(), requests.begin(), requests.end());
         }
     }
     if (!ofRun.empty())

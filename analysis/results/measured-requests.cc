@@ -25,9 +25,9 @@ MeasuredRequests(const std::vector<RequestRecord>& requests)
 }
 
 std::vector<RequestList>
-GroupedBy(const RequestList& requests, std::string RequestRecord::*field)
+GroupedBy(const RequestList& requests, Symbol RequestRecord::*field)
 {
-    std::map<std::string_view, RequestList> byName;
+    std::map<Symbol, RequestList> byName;
     for (const auto* request : requests)
     {
         byName[request->*field].push_back(request);
@@ -99,7 +99,7 @@ DatabaseFullAt(const std::vector<RequestRecord>& requests)
 Duration
 UnloadedLatency(const std::vector<RequestRecord>& requests)
 {
-    std::map<std::string_view, Duration> shortest;
+    std::map<Symbol, Duration> shortest;
     for (const auto& request : requests)
     {
         if (Succeeded(&request))

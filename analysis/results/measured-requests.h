@@ -17,7 +17,7 @@ using RequestList = std::vector<const RequestRecord*>;
 inline bool
 Succeeded(const RequestRecord* request)
 {
-    return request->outcome == "ok";
+    return request->outcome == OUTCOME_OK;
 }
 
 inline double
@@ -30,7 +30,7 @@ LatencyMs(const RequestRecord* request)
 RequestList MeasuredRequests(const std::vector<RequestRecord>& requests);
 
 /// The requests of each client, member or operation, in their order.
-std::vector<RequestList> GroupedBy(const RequestList& requests, std::string RequestRecord::*field);
+std::vector<RequestList> GroupedBy(const RequestList& requests, Symbol RequestRecord::*field);
 
 /// The measured requests of each client, in their order.
 std::vector<RequestList> MeasuredByClient(const std::vector<RequestRecord>& requests);

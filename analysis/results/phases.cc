@@ -32,7 +32,7 @@ class PhaseClock
         m_inEffect = JoinedWindows(std::move(m_inEffect));
     }
 
-    const char* PhaseOf(const RequestRecord& request) const
+    std::string_view PhaseOf(const RequestRecord& request) const
     {
         const auto overlaps = [&request](const Window& fault) {
             return fault.start <= request.end && request.start < fault.end;
@@ -61,7 +61,7 @@ class PhaseClock
 bool
 IsRead(const RequestRecord& request)
 {
-    const auto& operation = request.operation;
+    const std::string_view operation = request.operation;
     return operation.ends_with("izable_range") || operation.starts_with("Range-") ||
            operation == "get" || operation == "list";
 }
@@ -114,18 +114,30 @@ std::map<std::string, std::map<std::string, RequestList>>
 RequestsByPhase(const RunResult& result)
 {
     const PhaseClock clock(result.facts);
-    std::map<std::string, std::map<std::string, RequestList>> phases;
+    std::map<std::string_view, RequestList> byPhase;
     for (const auto& request : result.requests)
     {
         if (!request.warmup)
         {
-            auto& kinds = phases[clock.PhaseOf(request)];
-            kinds[PHASE_ALL].push_back(&request);
-            if (const bool isWrite = IsWrite(request); isWrite || IsRead(request))
+            byPhase[clock.PhaseOf(request)].push_back(&request);
+        }
+    }
+    std::map<std::string, std::map<std::string, RequestList>> phases;
+    for (auto& [phase, all] : byPhase)
+    {
+        auto& kinds = phases[std::string(phase)];
+        for (const auto& [kind, isOfKind] : {std::pair{PHASE_WRITES, &IsWrite}, {PHASE_READS, &IsRead}})
+        {
+            RequestList own;
+            std::ranges::copy_if(all, std::back_inserter(own), [isOfKind](const auto* request) {
+                return isOfKind(*request);
+            });
+            if (!own.empty())
             {
-                kinds[isWrite ? PHASE_WRITES : PHASE_READS].push_back(&request);
+                kinds[kind] = std::move(own);
             }
         }
+        kinds[PHASE_ALL] = std::move(all);
     }
     return phases;
 }

@@ -27,7 +27,8 @@ LoadLog::LoadLog(World& world, const TimelineObserver& timelines)
       m_timelines(timelines),
       m_deadline(world.GetScenario().deadline.value_or(DEFAULT_DEADLINE))
 {
-    world.OnRequestBegun([this, nodes = world.GetScenario().ClientNodes()](const auto& record) {
+    const auto names = world.GetScenario().ClientNodes();
+    world.OnRequestBegun([this, nodes = std::vector<Symbol>(names.begin(), names.end())](const auto& record) {
         if (m_isOpen)
         {
             const auto own = std::ranges::find(nodes, record.client) - nodes.begin();

@@ -42,7 +42,7 @@ MemberSampler::Look() const
     {
         if (member->HasStarted())
         {
-            const auto traffic = member->GetClientServer().Traffic();
+            const auto& traffic = member->GetClientServer().MessageTraffic();
             members.push_back({.time = Now(),
                                .member = member->GetName(),
                                .up = member->IsRunning(),

@@ -36,7 +36,7 @@ WhyNoLoad(const ProgramWorld& world, const RunResult& result)
         return "the Kubernetes cluster has not settled. Check the routes and the start and stop "
                "times of all API servers, or simulate longer";
     }
-    if (std::ranges::count(requests, "ok", &RequestRecord::outcome) == 0)
+    if (std::ranges::count(requests, OUTCOME_OK, &RequestRecord::outcome) == 0)
     {
         return "no request succeeded. Check the routes and the start and stop times of clients and "
                "proxies";

@@ -66,7 +66,7 @@ BypassedMembers(const RunResult& result)
     auto members = LaggingMembers(result);
     std::erase_if(members, [&](const std::string& member) {
         return member == result.facts.firstLeader ||
-               std::ranges::count(late, member, &RequestRecord::member) > 0;
+               std::ranges::count(late, Symbol(member), &RequestRecord::member) > 0;
     });
     return members;
 }
@@ -79,7 +79,7 @@ UtilizationMonitor::UtilizationMonitor(World& world)
     world.OnCpuWork([this](const std::string& node) {
         return [this, &use = m_cpu[node], &loop = m_applyLoops[node]](const CpuWork& work) {
             const bool hasBegun = m_world.GetBegin().has_value();
-            const std::string_view what = work.what;
+            const auto what = work.what;
             use.hasWorked = true;
             use.all += hasBegun ? work.end - work.begin - work.wakeup : Duration{0};
             auto& busiest = what == "connection" || what == "watch" ? use.connection : use.serial;

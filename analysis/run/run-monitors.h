@@ -64,7 +64,7 @@ class StallMonitor
     World& m_world;
     const TimelineObserver& m_timelines;
     std::function<bool()> m_hasSettled;
-    std::map<std::string, std::uint64_t> m_waiting; //!< By API server, apart from further requests.
+    std::map<Symbol, std::uint64_t> m_waiting; //!< By API server, apart from further requests.
     Duration m_lastStart{0};
     Duration m_lastEnd{0};
 };

@@ -150,7 +150,7 @@ TimelineObserver::TimelineObserver(World& world)
     world.GetWan().OnPathsChanged(m_life.Guard([this] { OnPathsChanged(); }));
 }
 
-TimelineObserver::Fingerprint
+inline TimelineObserver::Fingerprint
 TimelineObserver::FingerprintOf(const EtcdMember& member)
 {
     if (!member.IsRunning())
@@ -158,15 +158,15 @@ TimelineObserver::FingerprintOf(const EtcdMember& member)
         return {};
     }
     const auto& raft = member.GetRaft();
-    return {member.IsReady(),
-            member.IsDefragmenting(),
-            raft.GetLeader(),
-            raft.GetTransferee(),
-            raft.GetTerm(),
-            raft.GetLog().FirstIndex(),
-            raft.GetConfState().voters.size(),
-            raft.GetConfState().learners.size(),
-            !member.IsOutOfSpace()};
+    return {.leader = raft.GetLeader(),
+            .transferee = raft.GetTransferee(),
+            .term = raft.GetTerm(),
+            .firstIndex = raft.GetLog().FirstIndex(),
+            .voters = raft.GetConfState().voters.size(),
+            .learners = raft.GetConfState().learners.size(),
+            .isReady = member.IsReady(),
+            .isDefragmenting = member.IsDefragmenting(),
+            .hasSpace = !member.IsOutOfSpace()};
 }
 
 void

@@ -6,7 +6,6 @@
 #include "model/base/lifetime.h"
 
 #include <optional>
-#include <tuple>
 
 namespace etcdlab
 {
@@ -74,15 +73,20 @@ class TimelineObserver
     };
 
     /// What the timelines depend on in a member, apart from what only faults change.
-    using Fingerprint = std::tuple<bool,
-                                   bool,
-                                   raft::NodeId,
-                                   raft::NodeId,
-                                   raft::Term,
-                                   raft::Index,
-                                   std::size_t,
-                                   std::size_t,
-                                   bool>;
+    struct Fingerprint
+    {
+        raft::NodeId leader = raft::NO_NODE;
+        raft::NodeId transferee = raft::NO_NODE;
+        raft::Term term = 0;
+        raft::Index firstIndex = 0;
+        std::size_t voters = 0;
+        std::size_t learners = 0;
+        bool isReady = false;
+        bool isDefragmenting = false;
+        bool hasSpace = false;
+
+        bool operator==(const Fingerprint&) const = default;
+    };
 
     static Fingerprint FingerprintOf(const EtcdMember& member);
     void Follow(const ns3::Ptr<EtcdMember>& member);

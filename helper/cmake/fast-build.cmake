@@ -2,12 +2,16 @@
 # What shortens the build. None of it changes a result, and a launcher or linker that the user has chosen stays.
 
 option(ETCDLAB_FAST_COMPILE "optimise less where that costs more build time than it saves run time (the presets do)" OFF)
+set(ETCDLAB_ENGINE_FLAGS)  # for the code that every message passes
+set(ETCDLAB_LIBRARY_FLAGS) # for the rest of one run
 set(ETCDLAB_COMMAND_FLAGS) # for code in which no simulated time passes
 if(ETCDLAB_FAST_COMPILE)
+    set(ETCDLAB_ENGINE_FLAGS $<$<CONFIG:Release>:-O3>)
+    set(ETCDLAB_LIBRARY_FLAGS $<$<CONFIG:Release>:-O1>)
     set(ETCDLAB_COMMAND_FLAGS $<IF:$<CONFIG:Release>,-Og,-O0>)
     if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-        # These three parts of -O2 take a quarter of the build time, and save 1 % of a run's instructions.
-        target_compile_options(etcdlab-flags INTERFACE -fno-inline-functions -fno-devirtualize-speculatively -fno-schedule-insns2)
+        # These two parts of -O2 take time, and save no instructions of a run.
+        target_compile_options(etcdlab-flags INTERFACE -fno-devirtualize-speculatively -fno-schedule-insns2)
         # GCC collects its garbage from 256 MB on, which every group exceeds. With this it begins at 1 GB.
         target_compile_options(etcdlab-flags INTERFACE --param=ggc-min-heapsize=524288)
     endif()

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -20,7 +21,7 @@ struct CpuWork
     /// The type of callbacks for trace sources of CpuWork.
     using TracedCallback = void (*)(const CpuWork& work);
 
-    const char* what = ""; //!< "apply", "relay", ...; must be a string literal
+    std::string_view what; //!< "apply", "relay", ...; must be a string literal
     std::size_t core = 0;  //!< counted from 0
     Duration asked{0};     //!< when it began to wait for a core
     Duration begin{0};     //!< when it got the core
@@ -40,7 +41,7 @@ class Cpu
     }
 
     /// @param now the present simulated time
-    CpuWork Run(Duration now, Duration work, const char* what = "")
+    CpuWork Run(Duration now, Duration work, std::string_view what = {})
     {
         const auto core = std::min_element(m_freeAt.begin(), m_freeAt.end());
         const auto begin = std::max(now, *core);
@@ -78,7 +79,7 @@ class ProcessCpu
     /// Run for a goroutine that does its work in order.
     /// @param serial its total, to which this adds. See CpuWork.
     CpuWork RunSerial(
-        Duration now, Duration wakeup, Duration work, const char* what, Duration& serial)
+        Duration now, Duration wakeup, Duration work, std::string_view what, Duration& serial)
     {
         wakeup = Paced(now, wakeup);
         work = Paced(now, work);
@@ -93,7 +94,7 @@ class ProcessCpu
     }
 
     /// @return when the work is done
-    Duration Run(Duration now, Duration work, const char* what)
+    Duration Run(Duration now, Duration work, std::string_view what)
     {
         const auto done = m_machine->Run(now, Paced(now, work), what);
         if (m_worked && work > Duration{0})

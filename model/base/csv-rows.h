@@ -28,7 +28,7 @@ class CsvRows
     {
         Separate();
         char digits[20];
-        m_text.append(digits, std::to_chars(digits, digits + sizeof digits, number).ptr);
+        m_text += std::string_view(digits, std::to_chars(digits, digits + sizeof digits, number).ptr);
         return *this;
     }
 

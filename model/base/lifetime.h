@@ -2,7 +2,9 @@
 // Keeps a callback from running after the end of the part that made it.
 #pragma once
 
-#include <memory>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
+
 #include <utility>
 
 namespace etcdlab
@@ -26,12 +28,18 @@ class Lifetime
       public:
         explicit operator bool() const
         {
-            return *m_lasts;
+            return m_state->lasts;
         }
 
       private:
         friend Lifetime;
-        std::shared_ptr<bool> m_lasts = std::make_shared<bool>(true);
+
+        struct State : boost::intrusive_ref_counter<State, boost::thread_unsafe_counter>
+        {
+            bool lasts = true;
+        };
+
+        boost::intrusive_ptr<State> m_state = new State;
     };
 
     /// For a part that has yet to start.
@@ -57,12 +65,12 @@ class Lifetime
 
     void End()
     {
-        *m_witness.m_lasts = false;
+        m_witness.m_state->lasts = false;
     }
 
     bool Lasts() const
     {
-        return *m_witness.m_lasts;
+        return m_witness.m_state->lasts;
     }
 
     /// A callback that calls `callback` while this life lasts, and does nothing afterwards.
@@ -97,7 +105,7 @@ class Lifetime
 
     explicit Lifetime(bool lasts)
     {
-        *m_witness.m_lasts = lasts;
+        m_witness.m_state->lasts = lasts;
     }
 
     Witness m_witness;

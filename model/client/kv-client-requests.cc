@@ -104,7 +104,7 @@ KvClient::Begin(std::function<void()> done)
         // Multiples of the golden ratio spread any number of clients evenly over one interval.
         const double phase = std::fmod(std::numbers::phi * static_cast<double>(m_setup.number), 1);
         m_begin += Duration(std::llround(phase / m_workloadConfig.rate * 1e9));
-        m_next = ns3::Simulator::Schedule(ToTime(m_begin - Now()), &KvClient::IssueAtRate, this);
+        m_next.Set(m_begin);
         return;
     }
     for (std::uint64_t i = 0; i < std::min(m_workloadConfig.concurrency, GetTotal()); ++i)
@@ -141,8 +141,7 @@ KvClient::IssueAtRate()
     }
     if (m_issued < GetTotal() || m_hasFurtherLoad)
     {
-        const auto when = m_begin + m_arrivals->Next();
-        m_next = ns3::Simulator::Schedule(ToTime(when - Now()), &KvClient::IssueAtRate, this);
+        m_next.Set(m_begin + m_arrivals->Next());
     }
 }
 
@@ -190,7 +189,7 @@ KvClient::Send(Operation operation, Stage stage, std::uint64_t chain)
     RequestRecord record;
     record.start = Now();
     record.operation = operation.name;
-    record.client = sender.m_setup.name;
+    record.client = sender.m_name;
     record.warmup = stage == Stage::WARM_UP;
     record.isFurther = stage == Stage::FURTHER;
     if (&sender != this)
@@ -235,7 +234,7 @@ KvClient::Ended(RequestRecord record,
 {
     record.end = m_abandoned.value_or(Now());
     record.responseBytes = result.response.bytes;
-    const auto* reply = dynamic_cast<const KvReply*>(result.response.body.get());
+    const auto* reply = As<KvReply>(result.response.body);
     if (reply != nullptr)
     {
         record.member = reply->member;
@@ -297,14 +296,14 @@ KvClient::GoOn(std::uint64_t chain, bool wasFurther)
     if (m_workloadConfig.rate == 0)
     {
         // A time without power or process must not use up all requests that there are to make.
-        const auto pause = ToTime(IsRunning() ? m_workloadConfig.thinkTime : DOWN_PAUSE);
+        const auto pause = IsRunning() ? m_workloadConfig.thinkTime : DOWN_PAUSE;
         if (m_issued < GetTotal())
         {
-            ns3::Simulator::Schedule(pause, &KvClient::Issue, this, NextNumber(), chain);
+            RunAfter(pause, [this, number = NextNumber(), chain] { Issue(number, chain); });
         }
         else if (m_hasFurtherLoad)
         {
-            ns3::Simulator::Schedule(pause, &KvClient::IssueFurther, this, chain);
+            RunAfter(pause, [this, chain] { IssueFurther(chain); });
         }
     }
     if (!wasFurther && m_completed == GetTotal())
@@ -350,14 +349,14 @@ KvClient::IssueAsLogged()
     const auto wait = m_begin + m_workload->NextAt() - Now();
     if (wait > Duration(0))
     {
-        m_next = ns3::Simulator::Schedule(ToTime(wait), &KvClient::IssueAsLogged, this);
+        m_next.Set(Now() + wait);
         return;
     }
     ++m_issued;
     Send(m_workload->Next(), Stage::MEASURED, 0);
     if (m_issued < GetTotal())
     {
-        m_next = ns3::Simulator::ScheduleNow(&KvClient::IssueAsLogged, this);
+        m_next.Set(Now());
     }
 }
 

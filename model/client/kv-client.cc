@@ -68,6 +68,7 @@ void
 KvClient::SetUp(ClientSetup setup)
 {
     m_setup = std::move(setup);
+    m_name = m_setup.name;
     SetUpChannels();
     AssignChannelStreams();
     const WorkloadContext context{

@@ -13,6 +13,7 @@
 #include "model/workload/request-record.h"
 #include "model/workload/workload-config.h"
 #include "model/workload/workload.h"
+#include "model/simulator/timer.h"
 
 #include <ns3/log.h>
 #include <ns3/traced-callback.h>
@@ -215,6 +216,7 @@ class KvClient : public Application
     void Finish();
 
     ClientSetup m_setup;
+    Symbol m_name; //!< That of m_setup.
     ClientConfig m_clientConfig;
     WorkloadConfig m_workloadConfig;
     std::vector<Connection> m_connections; //!< watches and leases use the first
@@ -243,7 +245,7 @@ class KvClient : public Application
     std::function<void()> m_done;
     std::function<void(const RequestRecord&)> m_begun;
     EndedHandler m_ended;
-    ns3::EventId m_next;
+    Timer m_next{[this] { m_arrivals ? IssueAtRate() : IssueAsLogged(); }};
     ns3::EventId m_last; //!< Ends the workload's `duration`.
     std::optional<Duration> m_abandoned;
     std::optional<Duration> m_overdue; //!< After Halt: requests made before this are recorded.

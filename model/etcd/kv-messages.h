@@ -34,10 +34,10 @@ struct KvCall : CallBody
 struct KvReply : MemberAnswer
 {
     KvReply(Response kvResponse,
-            std::string memberName,
+            Symbol memberName,
             std::uint32_t memberIncarnation,
-            std::string leaderName = "")
-        : MemberAnswer(std::move(memberName), std::move(leaderName)),
+            Symbol leaderName = {})
+        : MemberAnswer(memberName, leaderName),
           response(std::move(kvResponse)),
           incarnation(memberIncarnation)
     {
@@ -50,11 +50,11 @@ struct KvReply : MemberAnswer
 /// Body of a Status call's answer.
 struct StatusReply : MemberAnswer
 {
-    StatusReply(std::string memberName,
-                std::string leaderName,
+    StatusReply(Symbol memberName,
+                Symbol leaderName,
                 raft::Term raftTerm,
                 const EtcdVersion& memberVersion)
-        : MemberAnswer(std::move(memberName), std::move(leaderName)),
+        : MemberAnswer(memberName, leaderName),
           term(raftTerm),
           version(memberVersion)
     {

@@ -55,7 +55,7 @@ ResultOf(Applied applied)
     case ApplyError::LEASE_TTL_TOO_LARGE:
         return {GrpcCode::OUT_OF_RANGE, ERROR_LEASE_TTL, {}};
     }
-    return {GrpcCode::OK, "", std::move(applied.response)};
+    return {GrpcCode::OK, {}, std::move(applied.response)};
 }
 
 } // namespace etcdlab

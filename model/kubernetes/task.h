@@ -2,9 +2,7 @@
 // Coroutines for work in simulated time: requests, pauses, and what follows them.
 #pragma once
 
-#include "model/simulator/clock.h"
-
-#include <ns3/event-id.h>
+#include "model/simulator/timer.h"
 
 #include <coroutine>
 #include <exception>
@@ -257,11 +255,6 @@ class Sleep
     Sleep(const Sleep&) = delete;
     Sleep& operator=(const Sleep&) = delete;
 
-    ~Sleep()
-    {
-        m_event.Cancel();
-    }
-
     bool await_ready() const
     {
         return m_duration <= Duration(0);
@@ -269,14 +262,14 @@ class Sleep
 
     void await_suspend(std::coroutine_handle<> waiter)
     {
-        m_event = ns3::Simulator::Schedule(ToTime(m_duration), [waiter] { waiter.resume(); });
+        m_timer.emplace(waiter).Set(Now() + m_duration);
     }
 
     void await_resume() {}
 
   private:
     Duration m_duration;
-    ns3::EventId m_event;
+    std::optional<Timer> m_timer;
 };
 
 /// `co_await Yield()`: go on at the same simulated time, after all events that are due now.
@@ -287,11 +280,6 @@ class Yield
     Yield(const Yield&) = delete;
     Yield& operator=(const Yield&) = delete;
 
-    ~Yield()
-    {
-        m_event.Cancel();
-    }
-
     bool await_ready() const
     {
         return false;
@@ -299,13 +287,13 @@ class Yield
 
     void await_suspend(std::coroutine_handle<> waiter)
     {
-        m_event = ns3::Simulator::ScheduleNow([waiter] { waiter.resume(); });
+        m_timer.emplace(waiter).Set(Now());
     }
 
     void await_resume() {}
 
   private:
-    ns3::EventId m_event;
+    std::optional<Timer> m_timer;
 };
 
 /// Calls `what` now, and again after each interval.

@@ -36,30 +36,33 @@ Fail(const char* invariant, const char* section, std::string text, const Parts&.
 
 } // namespace
 
+InvariantChecker::Position
+InvariantChecker::PositionOf(NodeId node)
+{
+    const auto position = std::ranges::find(m_members, node, &Member::id) - m_members.begin();
+    if (position == std::ssize(m_members))
+    {
+        m_members.emplace_back().id = node;
+    }
+    return static_cast<Position>(position);
+}
+
 InvariantChecker::Member&
 InvariantChecker::At(NodeId node)
 {
     ++m_events;
-    for (Member& member : m_members)
-    {
-        if (member.id == node)
-        {
-            return member;
-        }
-    }
-    m_members.push_back({});
-    m_members.back().id = node;
-    return m_members.back();
+    return m_members[PositionOf(node)];
 }
 
 InvariantChecker::Place&
 InvariantChecker::PlaceAt(Index index)
 {
-    if (index >= m_places.size())
+    constexpr Index BLOCK = 256;
+    while (index / BLOCK >= m_places.size())
     {
-        m_places.resize(index + 1);
+        m_places.emplace_back(BLOCK);
     }
-    return m_places[index];
+    return m_places[index / BLOCK][index % BLOCK];
 }
 
 InvariantChecker::Sighting&
@@ -98,8 +101,8 @@ InvariantChecker::OnStart(NodeId node, const HardState& state, const Log& log)
         Place& place = PlaceAt(before);
         if (place.applied == 0) // the history began before this checker
         {
-            place.applied = log.TermAt(before);
-            place.appliedBy = node;
+            place.applied = static_cast<ShortTerm>(log.TermAt(before));
+            place.appliedBy = PositionOf(node);
         }
         CheckApplied(node, "starts from a snapshot at", before, log.TermAt(before));
     }
@@ -225,7 +228,7 @@ InvariantChecker::OnAppend(NodeId node, const Entry& entry, Term previousTerm)
     Sighting& known = SightingOf(entry.index, entry.term);
     if (known.term == 0)
     {
-        known = {entry.term, previousTerm, entry.payload.get(), entry.bytes, node};
+        known = {entry.payload.get(), static_cast<ShortTerm>(entry.term), static_cast<ShortTerm>(previousTerm), entry.bytes, PositionOf(node)};
         return;
     }
     if (known.payload != entry.payload.get() || known.bytes != entry.bytes)
@@ -236,7 +239,7 @@ InvariantChecker::OnAppend(NodeId node, const Entry& entry, Term previousTerm)
              entry.index,
              entry.term,
              node,
-             known.node);
+             m_members[known.member].id);
     }
     if (known.previousTerm != previousTerm)
     {
@@ -249,7 +252,7 @@ InvariantChecker::OnAppend(NodeId node, const Entry& entry, Term previousTerm)
              previousTerm,
              node,
              known.previousTerm,
-             known.node);
+             m_members[known.member].id);
     }
 }
 
@@ -315,8 +318,8 @@ InvariantChecker::CheckSameCommit(const Member& member, Index index, Term term)
     Place& place = PlaceAt(index);
     if (place.committed == 0)
     {
-        place.committed = term;
-        place.committedBy = member.id;
+        place.committed = static_cast<ShortTerm>(term);
+        place.committedBy = PositionOf(member.id);
     }
     else if (place.committed != term)
     {
@@ -326,7 +329,7 @@ InvariantChecker::CheckSameCommit(const Member& member, Index index, Term term)
              member.id,
              index,
              term,
-             place.committedBy,
+             m_members[place.committedBy].id,
              place.committed);
     }
 }
@@ -393,8 +396,8 @@ InvariantChecker::OnApply(NodeId node, const Entry& entry)
     }
     if (Place& place = PlaceAt(entry.index); place.applied == 0)
     {
-        place.applied = entry.term;
-        place.appliedBy = node;
+        place.applied = static_cast<ShortTerm>(entry.term);
+        place.appliedBy = PositionOf(node);
     }
     CheckApplied(node, "applies", entry.index, entry.term);
     if (SightingOf(entry.index, entry.term).payload != entry.payload.get())
@@ -432,7 +435,7 @@ InvariantChecker::CheckApplied(NodeId node, const char* verb, Index index, Term 
              verb,
              index,
              term,
-             place.appliedBy,
+             m_members[place.appliedBy].id,
              place.applied);
     }
 }

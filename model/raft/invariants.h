@@ -89,24 +89,28 @@ class InvariantChecker : public Observer
         std::optional<ConfState> conf = {}; //!< the members, if they have changed since the start
     };
 
+    // There is a Place for every entry of a run, so its fields are short.
+    using ShortTerm = std::uint32_t;
+    using Position = std::uint16_t; //!< Of a member in m_members.
+
     /// An entry as it was first seen. It must look the same in all other logs.
     struct Sighting
     {
-        Term term = 0; //!< 0: none yet
-        Term previousTerm = 0;
         const Payload* payload = nullptr;
+        ShortTerm term = 0; //!< 0: none yet
+        ShortTerm previousTerm = 0;
         std::uint32_t bytes = 0;
-        NodeId node = NO_NODE; //!< the member that had it
+        Position member = 0; //!< that had it
     };
 
     /// What is known about one place in the logs.
     struct Place
     {
-        Sighting entry;     //!< the first entry seen here; entries of other terms are in m_others
-        Term committed = 0; //!< term of the entry here, if a commit index has been here; else 0
-        NodeId committedBy = NO_NODE;
-        Term applied = 0;
-        NodeId appliedBy = NO_NODE;
+        Sighting entry; //!< the first entry seen here; entries of other terms are in m_others
+        ShortTerm committed = 0; //!< term of the entry here, if a commit index has been here; else 0
+        ShortTerm applied = 0;
+        Position committedBy = 0;
+        Position appliedBy = 0;
     };
 
     /// A leader, and the end of its log when it was elected.
@@ -126,6 +130,7 @@ class InvariantChecker : public Observer
     };
 
     Member& At(NodeId node);
+    Position PositionOf(NodeId node);
     Place& PlaceAt(Index index);
     Sighting& SightingOf(Index index, Term term);
     void CheckLaterLeaders(const Member& member, Index index, Term term);
@@ -137,7 +142,7 @@ class InvariantChecker : public Observer
     Accounting m_accounting;
     std::uint64_t m_events = 0;
     std::vector<Member> m_members;
-    std::deque<Place> m_places; //!< by index
+    std::vector<std::vector<Place>> m_places; //!< By index, in blocks, which never move.
     std::map<std::pair<Index, Term>, Sighting> m_others;
     std::map<Term, Leadership> m_leaders;
     std::map<Term, Commit> m_commits; //!< the last entry that the leader of each term has committed

@@ -2,7 +2,6 @@
 #include "model/raft/log.h"
 
 #include <algorithm>
-#include <iterator>
 #include <string>
 
 namespace etcdlab::raft
@@ -19,11 +18,14 @@ Log::Log(NodeId node,
       m_observer(observer),
       m_before(before),
       m_beforeTerm(beforeTerm),
-      m_entries(std::make_move_iterator(entries.begin()), std::make_move_iterator(entries.end())),
-      m_stable(LastIndex()),
+      m_stable(before + entries.size()),
       m_committed(committed),
       m_applied(std::max(applied, before))
 {
+    for (auto& entry : entries)
+    {
+        m_entries.push_back(std::move(entry));
+    }
     Term previous = beforeTerm;
     for (Index index = FirstIndex(); index <= LastIndex(); ++index)
     {
@@ -66,10 +68,17 @@ Log::FindConflictByTerm(Index index, Term term) const
     return index;
 }
 
-std::deque<Entry>::const_iterator
-Log::Iterator(Index index) const
+/// The entries from `first` to the one before `end`.
+std::vector<Entry>
+Log::Copy(Index first, Index end) const
 {
-    return m_entries.begin() + static_cast<std::ptrdiff_t>(index - FirstIndex());
+    std::vector<Entry> entries;
+    entries.reserve(end - first);
+    for (; first < end; ++first)
+    {
+        entries.push_back(At(first));
+    }
+    return entries;
 }
 
 std::optional<Index>
@@ -124,7 +133,10 @@ Log::Truncate(Index first)
                                  Describe(At(first)) + ", but has committed up to " +
                                  std::to_string(m_committed));
     }
-    m_entries.erase(Iterator(first), m_entries.end());
+    while (LastIndex() >= first)
+    {
+        m_entries.pop_back();
+    }
     m_stable = std::min(m_stable, first - 1);
     if (m_observer)
     {
@@ -152,10 +164,9 @@ Log::CommitTo(Index index)
 std::vector<Entry>
 Log::Slice(Index first, Index last, std::uint64_t maxBytes) const
 {
-    std::vector<Entry> result;
     if (first > last)
     {
-        return result;
+        return {};
     }
     std::uint64_t bytes = EntrySize(At(first));
     Index end = first + 1;
@@ -167,14 +178,13 @@ Log::Slice(Index first, Index last, std::uint64_t maxBytes) const
             break;
         }
     }
-    result.assign(Iterator(first), Iterator(end));
-    return result;
+    return Copy(first, end);
 }
 
 std::vector<Entry>
 Log::Unstable() const
 {
-    return {Iterator(m_stable + 1), m_entries.end()};
+    return Copy(m_stable + 1, LastIndex() + 1);
 }
 
 void
@@ -206,8 +216,10 @@ Log::Compact(Index index)
             std::to_string(m_applied) + ", found " + std::to_string(index));
     }
     m_beforeTerm = TermAt(index);
-    m_entries.erase(m_entries.begin(), Iterator(index + 1));
-    m_before = index;
+    for (; m_before < index; ++m_before)
+    {
+        m_entries.pop_front();
+    }
     // Applied entries have been written. StableTo misses that if a later entry was replaced.
     m_stable = std::max(m_stable, index);
     if (m_observer)

@@ -4,9 +4,9 @@
 
 #include "model/raft/observer.h"
 #include "model/raft/types.h"
+#include "model/base/ring.h"
 
 #include <algorithm>
-#include <deque>
 #include <optional>
 #include <span>
 #include <vector>
@@ -177,13 +177,13 @@ class Log
 
   private:
     void Truncate(Index first);
-    std::deque<Entry>::const_iterator Iterator(Index index) const;
+    std::vector<Entry> Copy(Index first, Index end) const;
 
     NodeId m_node;
     Observer* m_observer;
     Index m_before; //!< the entry before the first; a snapshot covers the entries up to it
     Term m_beforeTerm;
-    std::deque<Entry> m_entries; //!< place i holds index m_before + 1 + i
+    Ring<Entry> m_entries; //!< place i holds index m_before + 1 + i
     SnapshotPtr m_unstableSnapshot;
     Index m_stable;
     Index m_committed;

@@ -177,7 +177,7 @@ Raft::Send(Message&& message)
     }
     if (m_outbox.capacity() == 0)
     {
-        m_outbox.reserve(m_members.size()); // it mostly holds a message to each of the others
+        m_outbox.reserve(2 * m_members.size()); // an entry and a commit index for each of the others
     }
     m_outbox.push_back(std::move(message));
 }

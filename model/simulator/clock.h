@@ -5,7 +5,6 @@
 #include "model/base/units.h"
 #include "model/simulator/event-loop.h"
 
-#include <ns3/event-impl.h>
 #include <ns3/nstime.h>
 #include <ns3/simulator.h>
 
@@ -28,12 +27,21 @@ ToDuration(const ns3::Time& time)
     return Duration(time.GetTimeStep());
 }
 
+/// The functions below for a program with another simulator than the EventLoop.
+namespace other_simulator
+{
+
+Duration Now();
+void ScheduleAt(std::uint32_t node, Duration delay, ModelEvent& event);
+
+} // namespace other_simulator
+
 /// The present simulated time.
 inline Duration
 Now()
 {
     const auto* loop = EventLoop::Installed();
-    return loop != nullptr ? loop->GetTime() : ToDuration(ns3::Simulator::Now());
+    return loop != nullptr ? loop->GetTime() : other_simulator::Now();
 }
 
 /// The node whose event runs (ns3::Simulator::GetContext).
@@ -45,36 +53,43 @@ PresentNode()
 }
 
 /// Run an event at a node after a delay, which is not negative (ns3::Simulator::ScheduleWithContext).
-/// The simulator takes over a reference to it.
+/// The simulator holds a reference to it until then.
 inline void
-ScheduleAt(std::uint32_t node, Duration delay, ns3::EventImpl* event)
+ScheduleAt(std::uint32_t node, Duration delay, ModelEvent& event)
 {
     auto* loop = EventLoop::Installed();
-    loop != nullptr ? loop->ScheduleWithContext(node, ToTime(delay), event)
-                    : ns3::Simulator::ScheduleWithContext(node, ToTime(delay), event);
+    loop != nullptr ? loop->Add(node, delay, event) : other_simulator::ScheduleAt(node, delay, event);
 }
 
-/// Run a function in an event of its own, after a delay that is not negative. Unlike
+/// Run a function at a node in an event of its own, after a delay that is not negative. Unlike
 /// ns3::Simulator::Schedule, it makes no EventId and no copy of the function.
 template <class Function>
 void
-RunAfter(Duration delay, Function function)
+RunAfter(std::uint32_t node, Duration delay, Function function)
 {
-    struct FunctionEvent final : ns3::EventImpl
+    struct FunctionEvent final : ModelEvent
     {
         explicit FunctionEvent(Function&& given)
             : function(std::move(given))
         {
         }
 
-        void Notify() override
+        void Run() override
         {
             function();
         }
 
         Function function;
     };
-    ScheduleAt(PresentNode(), delay, new FunctionEvent(std::move(function)));
+    ScheduleAt(node, delay, *new FunctionEvent(std::move(function)));
+}
+
+/// Run a function at the present node after a delay.
+template <class Function>
+void
+RunAfter(Duration delay, Function function)
+{
+    RunAfter(PresentNode(), delay, std::move(function));
 }
 
 /// Run a function at a simulated time. If that is now, it runs at once, without an event: so an

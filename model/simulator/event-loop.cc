@@ -42,12 +42,11 @@ EventLoop::~EventLoop()
 void
 EventLoop::DoDispose()
 {
-    for (auto* events : {&m_soon, &m_later})
+    m_stopped = false;
+    while (!IsFinished())
     {
-        for (const auto& event : std::exchange(*events, {}))
-        {
-            event.event->Unref();
-        }
+        const auto left = TakeNext();
+        left.ofModel != nullptr ? intrusive_ptr_release(left.ofModel) : left.ofNs3->Unref();
     }
     SimulatorImpl::DoDispose();
 }
@@ -66,7 +65,7 @@ EventLoop::Destroy()
 bool
 EventLoop::IsFinished() const
 {
-    return (m_soon.empty() && m_later.empty()) || m_stopped;
+    return (m_lastSoon == m_soon.data() && m_later.empty()) || m_stopped;
 }
 
 void
@@ -81,56 +80,49 @@ EventLoop::Stop(const ns3::Time& delay)
     return static_cast<Stopping>(Schedule(delay, ns3::MakeEvent([this] { m_stopped = true; })));
 }
 
-std::uint32_t
-EventLoop::Insert(std::int64_t time, std::uint32_t context, ns3::EventImpl* event)
+/// The event has the highest number, so it comes after all others of its time.
+void
+EventLoop::Insert(std::int64_t time, std::uint32_t context, ModelEvent* ofModel, ns3::EventImpl* ofNs3)
 {
-    const auto number = m_next++;
-    Sort({time, number, context, event});
-    return number;
+    if (time >= m_laterFrom)
+    {
+        Postpone({time, m_next++, context, ofModel, ofNs3});
+        return;
+    }
+    auto* place = ++m_lastSoon;
+    for (; place[-1].time <= time; --place)
+    {
+        *place = place[-1];
+    }
+    *place = {time, m_next++, context, ofModel, ofNs3};
+    if (m_lastSoon == &m_soon.back())
+    {
+        const auto latest = m_soon[1];
+        std::copy(m_soon.begin() + 2, m_soon.end(), m_soon.begin() + 1);
+        --m_lastSoon;
+        Postpone(latest);
+    }
 }
 
 void
-EventLoop::Sort(const Event& event)
+EventLoop::Postpone(const Entry& entry)
 {
-    // It has the highest number, so it comes after all others of its time.
-    const bool soon = m_later.empty() || (!m_soon.empty() && m_soon.front().time > event.time);
-    if (!soon)
-    {
-        m_later.push_back(event);
-        std::push_heap(m_later.begin(), m_later.end(), std::greater<>());
-        return;
-    }
-    const auto isLater = [&event](const Event& other) { return other.time > event.time; };
-    if (m_soon.empty() || isLater(m_soon.back())) // as most work of a CPU
-    {
-        m_soon.push_back(event);
-    }
-    else
-    {
-        m_soon.insert(std::partition_point(m_soon.begin(), m_soon.end(), isLater), event);
-    }
-    if (m_soon.size() > MOST_SOON)
-    {
-        m_later.push_back(m_soon.front());
-        std::push_heap(m_later.begin(), m_later.end(), std::greater<>());
-        m_soon.erase(m_soon.begin());
-    }
+    m_later.push_back(entry);
+    std::push_heap(m_later.begin(), m_later.end(), std::greater<>());
+    m_laterFrom = m_later.front().time;
 }
 
-EventLoop::Event
+inline EventLoop::Entry
 EventLoop::TakeNext()
 {
-    if (m_soon.empty())
+    if (m_lastSoon != m_soon.data())
     {
-        for (; !m_later.empty() && m_soon.size() < MOST_SOON / 2; m_later.pop_back())
-        {
-            std::pop_heap(m_later.begin(), m_later.end(), std::greater<>());
-            m_soon.push_back(m_later.back());
-        }
-        std::reverse(m_soon.begin(), m_soon.end());
+        return *m_lastSoon--;
     }
-    const auto next = m_soon.back();
-    m_soon.pop_back();
+    std::pop_heap(m_later.begin(), m_later.end(), std::greater<>());
+    const auto next = m_later.back();
+    m_later.pop_back();
+    m_laterFrom = m_later.empty() ? NEVER : m_later.front().time;
     return next;
 }
 
@@ -138,14 +130,15 @@ ns3::EventId
 EventLoop::Schedule(const ns3::Time& delay, ns3::EventImpl* event)
 {
     const auto time = m_now + delay.GetTimeStep();
-    const auto number = Insert(time, m_context, event);
+    const auto number = m_next;
+    Insert(time, m_context, nullptr, event);
     return {event, static_cast<std::uint64_t>(time), m_context, number};
 }
 
 void
 EventLoop::ScheduleWithContext(std::uint32_t context, const ns3::Time& delay, ns3::EventImpl* event)
 {
-    Insert(m_now + delay.GetTimeStep(), context, event);
+    Insert(m_now + delay.GetTimeStep(), context, nullptr, event);
 }
 
 ns3::EventId
@@ -207,8 +200,14 @@ EventLoop::Run()
         m_context = next.context;
         m_current = next.number;
         ++m_count;
-        const ns3::Ptr<ns3::EventImpl> owner(next.event, false);
-        next.event->Invoke();
+        if (next.ofModel != nullptr)
+        {
+            ModelEventPtr(next.ofModel, false)->Run();
+        }
+        else
+        {
+            ns3::Ptr<ns3::EventImpl>(next.ofNs3, false)->Invoke();
+        }
     }
 }
 
@@ -227,7 +226,7 @@ EventLoop::GetDelayLeft(const ns3::EventId& id) const
 ns3::Time
 EventLoop::GetMaximumSimulationTime() const
 {
-    return ns3::Time(std::numeric_limits<std::int64_t>::max());
+    return ns3::Time(NEVER);
 }
 
 void

@@ -6,6 +6,10 @@
 
 #include <ns3/simulator-impl.h>
 
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
+
+#include <array>
 #include <cstdint>
 #include <limits>
 #include <utility>
@@ -13,6 +17,17 @@
 
 namespace etcdlab
 {
+
+/// An event of the model. It has no EventId, and so needs none of the calls into ns-3 that make,
+/// check and run an ns3::EventImpl.
+class ModelEvent : public boost::intrusive_ref_counter<ModelEvent, boost::thread_unsafe_counter>
+{
+  public:
+    virtual ~ModelEvent() = default;
+    virtual void Run() = 0;
+};
+
+using ModelEventPtr = boost::intrusive_ptr<ModelEvent>;
 
 /**
  * Runs the same events in the same order as ns3::DefaultSimulatorImpl, in less than half of its
@@ -38,6 +53,13 @@ class EventLoop final : public ns3::SimulatorImpl
     Duration GetTime() const
     {
         return Duration(m_now);
+    }
+
+    /// Like ScheduleWithContext.
+    void Add(std::uint32_t context, Duration delay, ModelEvent& event)
+    {
+        intrusive_ptr_add_ref(&event);
+        Insert(m_now + delay.count(), context, &event, nullptr);
     }
 
     EventLoop() = default;
@@ -77,34 +99,39 @@ class EventLoop final : public ns3::SimulatorImpl
     void DoDispose() override;
 
   private:
-    struct Event
+    struct Entry
     {
         std::int64_t time; //!< ns
         std::uint32_t number;
         std::uint32_t context;
-        ns3::EventImpl* event; //!< owned
+        ModelEvent* ofModel; //!< The entry holds a reference to this one or to the next.
+        ns3::EventImpl* ofNs3;
 
-        bool operator>(const Event& other) const
+        bool operator>(const Entry& other) const
         {
             return time != other.time ? time > other.time : number > other.number;
         }
     };
 
+    static constexpr std::int64_t NEVER = std::numeric_limits<std::int64_t>::max();
     /// So many events are kept in order. Moving that few is faster than a heap.
-    static constexpr std::size_t MOST_SOON = 64;
+    static constexpr std::size_t MOST_SOON = 24;
 
     // ns-3 gives these meanings to the first numbers (ns3::EventId::UID).
     static constexpr std::uint32_t DESTROY = 2;
     static constexpr std::uint32_t FIRST = 4;
 
-    std::uint32_t Insert(std::int64_t time, std::uint32_t context, ns3::EventImpl* event);
-    void Sort(const Event& event);
-    Event TakeNext();
+    void Insert(std::int64_t time, std::uint32_t context, ModelEvent* ofModel, ns3::EventImpl* ofNs3);
+    void Postpone(const Entry& entry);
+    Entry TakeNext();
 
     static inline EventLoop* s_installed = nullptr;
 
-    std::vector<Event> m_soon;  //!< the next event is the last
-    std::vector<Event> m_later; //!< a heap of those that come after them
+    /// The earliest events. The next one is at m_lastSoon, and the first entry only ends searches.
+    std::array<Entry, 1 + MOST_SOON> m_soon{{{NEVER, 0, 0, nullptr, nullptr}}};
+    Entry* m_lastSoon = m_soon.data();
+    std::vector<Entry> m_later;       //!< A heap of those that come after them.
+    std::int64_t m_laterFrom = NEVER; //!< The time of its first event.
     std::vector<ns3::EventId> m_atEnd;
     std::int64_t m_now = 0;
     std::uint32_t m_current = 0; //!< number of the event that runs

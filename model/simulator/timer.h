@@ -4,27 +4,25 @@
 
 #include "model/simulator/clock.h"
 
-#include <ns3/event-impl.h>
-
 #include <functional>
 #include <utility>
 
 namespace etcdlab
 {
 
-/// Calls a function at a simulated time, unless it is cancelled or set anew before. Its event is used
-/// again, so that a clock's tick takes no memory.
+/// Calls a function at a simulated time, unless it is cancelled, set again or destroyed before. The
+/// function may do any of these. Its event is reused, so that a clock's tick takes no memory.
 class Timer
 {
   public:
     explicit Timer(std::function<void()> expired)
-        : m_event(ns3::Create<Event>(std::move(expired)))
+        : m_event(new Event(std::move(expired)))
     {
     }
 
     ~Timer()
     {
-        m_event->Cancel();
+        m_event->isSet = false;
     }
 
     Timer(const Timer&) = delete;
@@ -34,44 +32,59 @@ class Timer
     void Set(Duration when)
     {
         Cancel();
-        auto* event = ns3::GetPointer(m_event); // with a reference, which the simulator takes over
-        event->waiting = true;
-        ScheduleAt(PresentNode(), when - Now(), event);
+        m_when = when;
+        m_event->isSet = true;
+        ScheduleAt(PresentNode(), when - Now(), *m_event);
     }
 
     bool IsSet() const
     {
-        return ns3::PeekPointer(m_event)->waiting;
+        return m_event->isSet;
+    }
+
+    /// Only while it is set.
+    Duration TimeLeft() const
+    {
+        return m_when - Now();
     }
 
     void Cancel()
     {
         if (IsSet())
         {
-            m_event->Cancel();
-            m_event = ns3::Create<Event>(m_event->expired);
+            ReplaceEvent();
         }
     }
 
   private:
-    struct Event final : ns3::EventImpl
+    struct Event final : ModelEvent
     {
         explicit Event(std::function<void()> function)
             : expired(std::move(function))
         {
         }
 
-        void Notify() override
+        void Run() override
         {
-            waiting = false;
-            expired();
+            if (std::exchange(isSet, false))
+            {
+                expired();
+            }
         }
 
         std::function<void()> expired;
-        bool waiting = false; //!< the simulator has it
+        bool isSet = false;
     };
 
-    ns3::Ptr<Event> m_event;
+    /// The simulator keeps the old one until its time has come.
+    [[gnu::noinline]] void ReplaceEvent()
+    {
+        m_event->isSet = false;
+        m_event = new Event(m_event->expired);
+    }
+
+    boost::intrusive_ptr<Event> m_event;
+    Duration m_when{0};
 };
 
 } // namespace etcdlab

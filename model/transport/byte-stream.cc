@@ -6,12 +6,6 @@
 namespace etcdlab
 {
 
-Chunk::Chunk(std::uint32_t size, MessagePtr message)
-    : bytes(size)
-{
-    marks.push_back({size, std::move(message)});
-}
-
 void
 Chunk::Append(Chunk next)
 {
@@ -51,37 +45,16 @@ ByteStream::OnReceive(ReceiveHandler handler)
 }
 
 void
-ByteStream::HandOver(Chunk&& chunk)
+ByteStream::TakeNextHandler()
 {
-    if (!m_receive)
-    {
-        return;
-    }
-    m_receiving = true;
-    m_receive(std::move(chunk));
-    m_receiving = false;
-    if (std::exchange(m_replaced, false))
-    {
-        m_receive = std::exchange(m_nextReceive, nullptr);
-    }
+    m_replaced = false;
+    m_receive = std::exchange(m_nextReceive, nullptr);
 }
 
 void
 ByteStream::OnEnd(EndHandler handler)
 {
     m_end = std::move(handler);
-}
-
-std::uint64_t
-ByteStream::BytesSent() const
-{
-    return m_bytesSent;
-}
-
-std::uint64_t
-ByteStream::BytesReceived() const
-{
-    return m_bytesReceived;
 }
 
 StreamProgress

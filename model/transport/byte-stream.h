@@ -57,6 +57,13 @@ struct Chunk
     class Marks
     {
       public:
+        Marks() = default;
+
+        explicit Marks(Mark single)
+            : m_single(std::move(single))
+        {
+        }
+
         Mark* begin()
         {
             return m_several.empty() ? &m_single : m_several.data();
@@ -125,7 +132,11 @@ struct Chunk
     Chunk() = default;
 
     /// A whole message of `size` bytes.
-    Chunk(std::uint32_t size, MessagePtr message);
+    Chunk(std::uint32_t size, MessagePtr message)
+        : bytes(size),
+          marks(Mark{size, std::move(message)})
+    {
+    }
 
     /// Append what follows this chunk on the stream.
     void Append(Chunk next);
@@ -178,8 +189,17 @@ class ByteStream
     /// Called at most once, and never after Close or Abort at this end.
     void OnEnd(EndHandler handler);
 
-    std::uint64_t BytesSent() const;     //!< handed to Send
-    std::uint64_t BytesReceived() const; //!< handed to OnReceive's handler
+    /// Handed to Send.
+    std::uint64_t BytesSent() const
+    {
+        return m_bytesSent;
+    }
+
+    /// Handed to OnReceive's handler.
+    std::uint64_t BytesReceived() const
+    {
+        return m_bytesReceived;
+    }
 
     /// A stream on top of another one returns that one's.
     virtual StreamProgress GetProgress() const;
@@ -189,13 +209,28 @@ class ByteStream
     StreamProgress ProgressWith(const ByteStream* other) const;
 
     /// Give what has arrived to the handler, if there is one. The caller keeps this object alive.
-    void HandOver(Chunk&& chunk);
+    void HandOver(Chunk&& chunk)
+    {
+        if (!m_receive)
+        {
+            return;
+        }
+        m_receiving = true;
+        m_receive(std::move(chunk));
+        m_receiving = false;
+        if (m_replaced)
+        {
+            TakeNextHandler();
+        }
+    }
 
     EndHandler m_end;
     std::uint64_t m_bytesSent = 0;
     std::uint64_t m_bytesReceived = 0;
 
   private:
+    void TakeNextHandler();
+
     static inline std::uint64_t s_ends = 0;
     std::uint64_t m_identity = ++s_ends;
     ReceiveHandler m_receive;

@@ -3,11 +3,11 @@
 #pragma once
 
 #include "model/transport/line-config.h"
+#include "model/base/ring.h"
 
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <deque>
 #include <vector>
 
 namespace etcdlab
@@ -81,7 +81,7 @@ class LineMeter
     LineHistory::Counts& CountsAt(Duration time);
     LineHistory::Counts& ExtendTo(Duration time);
 
-    std::deque<Transmission> m_unfinished;
+    Ring<Transmission> m_unfinished;
     LineHistory m_history{.interval = SHORTEST_INTERVAL};
 };
 

@@ -76,7 +76,10 @@ class MixWorkload : public Workload
     {
         const auto digits = std::to_string(number);
         const auto length = std::max<std::size_t>(m_config.keySize.bytes, digits.size() + 1);
-        return "/" + std::string(length - 1 - digits.size(), '0') + digits;
+        std::string key(length, '0');
+        key.front() = '/';
+        std::ranges::copy_backward(digits, key.end());
+        return key;
     }
 
     /// Multiples of the golden ratio spread any share evenly over the keys, and alike for all clients.
@@ -85,33 +88,35 @@ class MixWorkload : public Workload
         return std::fmod(std::numbers::phi * static_cast<double>(number), 1) < m_initialShare;
     }
 
-    Request Make(const std::string& name, std::uint64_t number)
+    Request Make(std::string_view name, std::uint64_t number)
     {
-        const auto key = Key(number);
+        auto key = Key(number);
+        if (name == "put")
+        {
+            return MakePut(std::move(key));
+        }
         if (name == "delete_range")
         {
-            return DeleteRangeRequest{key, ""};
+            return DeleteRangeRequest{std::move(key), ""};
         }
         RangeRequest range;
         range.key = key;
-        if (name == "linearizable_range" || name == "serializable_range")
+        if (name == "txn")
         {
-            range.serializable = name == "serializable_range";
-            if (ExistsInitially(number))
-            {
-                range.initialBytes = m_sizes.Next();
-            }
-            return range;
+            return TxnRequest{{Compare{key, m_modRevisions[key]}}, {MakePut(key)}, {range}};
         }
-        // Values differ from each other, so that a reader can tell which write it sees.
-        PutRequest put;
-        put.key = key;
-        put.value = {m_sizes.Next(), m_client << 40 | m_count};
-        if (name == "put")
+        range.serializable = name == "serializable_range";
+        if (ExistsInitially(number))
         {
-            return put;
+            range.initialBytes = m_sizes.Next();
         }
-        return TxnRequest{{Compare{key, m_modRevisions[key]}}, {put}, {range}};
+        return range;
+    }
+
+    /// Values differ from each other, so that a reader can tell which write it sees.
+    PutRequest MakePut(std::string key)
+    {
+        return {std::move(key), {m_sizes.Next(), m_client << 40 | m_count}};
     }
 
     static Revision RevisionOf(const TxnOperationResponse& response)

@@ -14,7 +14,8 @@ target_link_libraries(etcdlab-sanitized PUBLIC etcdlab-flags Boost::headers nloh
 target_compile_options(etcdlab-sanitized PRIVATE -Og -g1)
 etcdlab_sanitize(etcdlab-sanitized PUBLIC address,undefined)
 target_precompile_headers(etcdlab-sanitized PRIVATE ${PROJECT_SOURCE_DIR}/model/ns3-headers.h ${ETCDLAB_STANDARD_HEADERS})
-etcdlab_join_by_folder(etcdlab-sanitized model/etcd analysis/input)
+etcdlab_join_by_folder(etcdlab-sanitized ${ETCDLAB_MEMBER_TREES} ${ETCDLAB_NETWORK_TREES} model helper/scenario
+                       "analysis/(check|metric|results/length|results/numbers)" analysis/results ${ETCDLAB_STUDIES_TREES})
 
 add_custom_target(sanitized-tests)
 # Sanitized simulations take seven times as long, so those of other trees and the longest ones are left to the part asan+ubsan.

@@ -20,7 +20,7 @@ MeanPut(const etcdlab::Scenario& scenario)
     {
         if (request.outcome != "ok")
         {
-            throw etcdlab::RunError(scenario.name + ": a put failed: " + request.outcome);
+            throw etcdlab::RunError(scenario.name + ": a put failed: " + request.outcome.Text());
         }
         sum += request.warmup ? etcdlab::Duration(0) : request.end - request.start;
     }

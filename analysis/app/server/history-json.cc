@@ -272,7 +272,7 @@ WriteRequestFates(JsonWriter& out, const study::LoggedRun& run)
         out.Key("via").Value(record.member).Key("start").Value(record.start - run.course.begin);
         out.Key("end").Value(record.end - run.course.begin);
         out.Key("outcome").Value(record.outcome == NEVER_COMPLETED ? study::OUTCOME_WAITS
-                                                                   : record.outcome);
+                                                                   : record.outcome.Text());
         if (fate.entry != 0)
         {
             out.Key("entry").Value(fate.entry);

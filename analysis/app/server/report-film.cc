@@ -315,7 +315,7 @@ AnimationHeading(const AnimationSubject& subject, const RequestRecord& request)
                 {}};
     }
     return {IsShownAsWrite(request) ? "Animation of a write" : "Animation of a read",
-            (request.outcome == "ok" ? request.member + " responds" : "the request fails") +
+            (request.outcome == "ok" ? request.member.Text() + " responds" : "the request fails") +
                 " after " + SpokenTime(subject.time.Length()),
             {}};
 }

@@ -76,7 +76,7 @@ LadderTitle(const Ladder& ladder)
 {
     const auto& request = ladder.request;
     return RequestName(request) + ": " + FixedNumber(Milliseconds(request.end - request.start), 3) +
-           " ms" + (request.outcome == "ok" ? "" : ", " + request.outcome);
+           " ms" + (request.outcome == "ok" ? "" : ", " + request.outcome.Text());
 }
 
 std::string
@@ -153,8 +153,8 @@ ArrowLabel(double x1, double y1, double x2, double y2, double lane, const std::s
 std::string
 RequestName(const RequestRecord& request)
 {
-    return request.operation + " number " + std::to_string(request.number) + " from " +
-           request.client + (request.member.empty() ? "" : " through " + request.member);
+    return request.operation.Text() + " number " + std::to_string(request.number) + " from " +
+           request.client.Text() + (request.member.empty() ? "" : " through " + request.member.Text());
 }
 
 Ladder

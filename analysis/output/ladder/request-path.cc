@@ -325,7 +325,7 @@ TimeOf(const RequestRecord& request,
        const std::vector<LoggedSync>& syncs)
 {
     BackwardHops hops;
-    auto node = request.client;
+    auto node = request.client.Text();
     auto time = request.end;
     const auto wait = [&](Duration since) {
         const auto [syncing, committing] = DiskTimeOf(path, syncs, node, {since, time});

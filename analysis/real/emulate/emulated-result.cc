@@ -97,7 +97,7 @@ CollectEtcdRequests(const Scenario& scenario,
                                          start,
                                          trips.Between(client, from) + trips.Between(from, member),
                                          kubernetes.api);
-            request.member = kube::RequestLog::Name(member);
+            request.member = Symbol(member);
             kubernetes.etcd.push_back(request);
             result.requests.push_back(RecordOf(request, client));
         }

@@ -176,7 +176,7 @@ EtcdRequestOf(const AnsweredCall& call,
     const auto bytes = [](std::int64_t told) {
         return static_cast<std::uint32_t>(std::max<std::int64_t>(told, 0));
     };
-    const auto name = kube::RequestLog::Name;
+    const auto name = [](Symbol text) -> std::string_view { return text; };
     return {.start = start - trip / 2,
             .end = start + call.took + trip / 2,
             .rpc = name(call.method),

@@ -260,7 +260,7 @@ RealApiClient::Send(kube::ApiCall call, Done done)
     const kube::ApiRequest begun{.start = Now(),
                                  .component = m_component,
                                  .verb = call.verb,
-                                 .resource = kube::RequestLog::Name(call.type->resource),
+                                 .resource = Symbol(call.type->resource),
                                  .nameSpace = call.key.nameSpace,
                                  .name = call.key.name,
                                  .requestBytes = call.object.bytes};

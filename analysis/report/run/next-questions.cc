@@ -94,13 +94,13 @@ class QuestionBuilder
                           ? fmt::format("Why did a {} fail after {}?", noun, SpokenTime(took))
                           : fmt::format("Why did the slowest {} take {}?", noun, SpokenTime(took)),
                       fmt::format("It was sent {}at {}.",
-                                  slowest->member.empty() ? "" : "to " + slowest->member + " ",
+                                  slowest->member.empty() ? "" : "to " + slowest->member.Text() + " ",
                                   OnTheClock(slowest->start))};
         told.Add(Circumstances(*slowest));
         told.Add(!failed ? ""
-                 : slowest->outcome.starts_with("etcdserver: request timed out")
+                 : slowest->outcome.Text().starts_with("etcdserver: request timed out")
                      ? "etcd does not retry it: the member waits until the request times out."
-                     : "It failed with \"" + slowest->outcome + "\".");
+                     : "It failed with \"" + slowest->outcome.Text() + "\".");
         return {{told.sentence,
                  told.why,
                  fmt::format("etcdlab ladder {} --request {}", m_single, slowest->number)}};

@@ -148,19 +148,24 @@ ReadResultTable(const auto& describe, std::string_view text, const std::filesyst
     return records;
 }
 
-/// By start, with times that count from `begin`.
-auto
-SortedSince(auto requests, Duration begin)
+/// The rows by their starts, with times that count from `begin`.
+template <class Request>
+std::string
+WriteSince(const auto& describe, const std::vector<Request>& requests, Duration begin)
 {
-    std::stable_sort(requests.begin(), requests.end(), [](const auto& a, const auto& b) {
-        return a.start < b.start;
-    });
-    for (auto& request : requests)
+    std::vector<const Request*> sorted(requests.size());
+    std::ranges::transform(requests, sorted.begin(), [](const auto& each) { return &each; });
+    std::ranges::stable_sort(sorted, {}, &Request::start);
+    auto writer = BeginColumns<Request>(describe);
+    for (const auto* request : sorted)
     {
-        request.start -= begin;
-        request.end -= begin;
+        auto row = *request;
+        row.start -= begin;
+        row.end -= begin;
+        describe(writer, row);
+        writer.rows.EndRow();
     }
-    return requests;
+    return writer.rows.Take();
 }
 
 } // namespace
@@ -195,15 +200,15 @@ LinesCsv(const std::vector<LineSample>& samples)
 }
 
 std::string
-kube::EtcdRequestsText(std::vector<EtcdRequest> requests, Duration begin)
+kube::EtcdRequestsText(const std::vector<EtcdRequest>& requests, Duration begin)
 {
-    return WriteColumns(ETCD_REQUESTS_CSV, SortedSince(std::move(requests), begin));
+    return WriteSince(ETCD_REQUESTS_CSV, requests, begin);
 }
 
 std::string
-kube::ApiRequestsText(std::vector<ApiRequest> requests, Duration begin)
+kube::ApiRequestsText(const std::vector<ApiRequest>& requests, Duration begin)
 {
-    return WriteColumns(API_REQUESTS_CSV, SortedSince(std::move(requests), begin));
+    return WriteSince(API_REQUESTS_CSV, requests, begin);
 }
 
 std::string

@@ -36,10 +36,10 @@ namespace kube
 {
 
 /// etcd-requests.csv, sorted by start. Seconds count from `begin`.
-std::string EtcdRequestsText(std::vector<EtcdRequest> requests, Duration begin);
+std::string EtcdRequestsText(const std::vector<EtcdRequest>& requests, Duration begin);
 
 /// api-requests.csv, likewise.
-std::string ApiRequestsText(std::vector<ApiRequest> requests, Duration begin);
+std::string ApiRequestsText(const std::vector<ApiRequest>& requests, Duration begin);
 
 /// pods.csv. Seconds count from `begin`. Of the rows before it only the last is there, at time 0.
 std::string PodsCsv(const std::vector<PodCounts>& rows, Duration begin);

@@ -10,6 +10,7 @@
 #include "model/base/file.h"
 #include "model/base/table-numbers.h"
 #include "model/base/table.h"
+#include "model/base/symbol.h"
 
 #include <charconv>
 #include <cmath>
@@ -94,6 +95,11 @@ struct ColumnReader
         field = row.At(place++);
     }
 
+    void Field(const ResultKey&, Symbol& field)
+    {
+        field = row.At(place++);
+    }
+
     void Field(const ResultKey& key, Duration& field)
     {
         const double nanoseconds = key.unit == "s" ? 1e9 : 1e6;
@@ -174,16 +180,24 @@ ListColumns(const auto& describe)
     return lister;
 }
 
+/// A writer that has written the header.
 template <class Record>
-std::string
-WriteColumns(const auto& describe, const std::vector<Record>& records)
+ColumnWriter
+BeginColumns(const auto& describe)
 {
     std::string header;
     for (const auto& column : ListColumns<Record>(describe).columns)
     {
         header += (header.empty() ? "" : ",") + column.path.front();
     }
-    ColumnWriter writer{CsvRows(header)};
+    return {CsvRows(header)};
+}
+
+template <class Record>
+std::string
+WriteColumns(const auto& describe, const std::vector<Record>& records)
+{
+    auto writer = BeginColumns<Record>(describe);
     for (const auto& record : records)
     {
         describe(writer, record);

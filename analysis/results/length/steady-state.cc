@@ -87,7 +87,7 @@ class Analysis
             Around(m_state.throughput, Widened("throughput", spread, THROUGHPUT_WITHIN));
         for (const auto operation : m_operations)
         {
-            MeasureLatency(std::string(operation));
+            MeasureLatency(operation);
         }
         MeasurePhases();
         return m_state;
@@ -378,10 +378,11 @@ class Analysis
         }
     }
 
-    void MeasureLatency(const std::string& operation)
+    void MeasureLatency(Symbol symbol)
     {
+        const auto& operation = symbol.Text();
         const auto series = Latencies([&](const auto* request) {
-            return Succeeded(request) && request->operation == operation;
+            return Succeeded(request) && request->operation == symbol;
         });
         const auto sorted = series.Sorted();
         const auto spreadOf = [&](double share) {
@@ -413,7 +414,7 @@ class Analysis
     bool m_open;                        //!< Whether the workload has a rate.
     bool m_random = true;               //!< Whether requests through the same member can differ.
     std::vector<RequestList> m_clients; //!< The measured requests of each.
-    std::set<std::string_view> m_operations; //!< That succeeded.
+    std::set<Symbol> m_operations; //!< That succeeded.
     Duration m_allActive =
         Duration::max(); //!< When the first client of a closed loop made its last request.
     SteadyState m_state;

@@ -3,7 +3,8 @@
 
 #include "model/base/from-chars.h"
 
-#include <boost/sort/pdqsort/pdqsort.hpp>
+#include <boost/sort/spreadsort/float_sort.hpp>
+#include <boost/sort/spreadsort/integer_sort.hpp>
 
 #include <algorithm>
 #include <cmath>
@@ -16,13 +17,15 @@ namespace etcdlab
 void
 SortSamples(std::vector<Duration>& samples)
 {
-    boost::sort::pdqsort_branchless(samples.begin(), samples.end());
+    boost::sort::spreadsort::integer_sort(samples.begin(), samples.end(), [](Duration sample, unsigned bits) {
+        return sample.count() >> bits;
+    });
 }
 
 void
 SortSamples(std::vector<double>& samples)
 {
-    boost::sort::pdqsort_branchless(samples.begin(), samples.end());
+    boost::sort::spreadsort::float_sort(samples.begin(), samples.end());
 }
 
 LatencyStatistics

@@ -2,6 +2,7 @@
 #include "analysis/results/outages/request-gaps.h"
 
 #include "analysis/results/measured-requests.h"
+#include "analysis/results/numbers/statistics.h"
 
 #include <algorithm>
 
@@ -24,7 +25,7 @@ SuccessTimes(const RequestList& requests)
             times.push_back(request->end);
         }
     }
-    std::ranges::sort(times);
+    SortSamples(times);
     return times;
 }
 
@@ -86,7 +87,7 @@ FindSilences(const std::vector<RequestRecord>& requests)
 std::map<std::string, Silence>
 SilencesUntil(const std::vector<RequestRecord>& requests, Duration end)
 {
-    std::map<std::string, std::pair<RequestList, RequestList>> byClient; // all, and the writes
+    std::map<Symbol, std::pair<RequestList, RequestList>> byClient; // all, and the writes
     for (const auto& request : requests)
     {
         auto& [all, writes] = byClient[request.client];
@@ -99,7 +100,9 @@ SilencesUntil(const std::vector<RequestRecord>& requests, Duration end)
     std::map<std::string, Silence> silences;
     for (const auto& [client, made] : byClient)
     {
-        silences[client] = {LongestGap(made.first, end), LongestGap(made.second, end)};
+        const auto& [all, writes] = made;
+        const auto ofAll = LongestGap(all, end);
+        silences[client] = {ofAll, writes.size() == all.size() ? ofAll : LongestGap(writes, end)};
     }
     return silences;
 }

@@ -13,10 +13,10 @@ KubernetesWarnings(const KubernetesResult& result)
 {
     const auto& history = result.history;
     std::vector<Warning> warnings;
-    constexpr double SATURATED = 0.9;
+    constexpr double NEARLY_FULL = 0.9;
     const auto busiest = std::ranges::max_element(
         history.cpuUtilization, {}, [](const auto& server) { return server.second; });
-    if (busiest != history.cpuUtilization.end() && busiest->second > SATURATED)
+    if (busiest != history.cpuUtilization.end() && busiest->second > NEARLY_FULL)
     {
         warnings.push_back({"api-server-saturated",
                             "the CPU of the API server on " + busiest->first + " was " +

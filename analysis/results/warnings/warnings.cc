@@ -298,7 +298,7 @@ AddOutcomeWarnings(const Scenario& scenario,
         return request.warmup && request.outcome == NEVER_COMPLETED;
     };
     if (const auto stuck = std::ranges::count(
-            result.requests, std::string_view(NEVER_COMPLETED), &RequestRecord::outcome);
+            result.requests, Symbol(NEVER_COMPLETED), &RequestRecord::outcome);
         stuck > 0)
     {
         warnings.push_back(

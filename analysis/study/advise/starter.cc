@@ -96,7 +96,7 @@ MatrixOfOptions(const std::vector<std::string>& rtts)
 }
 
 std::vector<std::size_t>
-ChosenSites(const RttMatrix& matrix, const StarterOptions& options)
+SitesOfStarter(const RttMatrix& matrix, const StarterOptions& options)
 {
     const auto most = options.source.empty() ? MOST_MEMBERS : MOST_SITES_UNASKED;
     if (options.sites.empty() && matrix.sites.size() > most)
@@ -160,7 +160,7 @@ LinkBetween(const RttMatrix& matrix, std::size_t a, std::size_t b)
 nlohmann::ordered_json
 StarterOfSites(const RttMatrix& matrix, const StarterOptions& options)
 {
-    const auto chosen = ChosenSites(matrix, options);
+    const auto chosen = SitesOfStarter(matrix, options);
     const auto name = [&matrix](std::size_t site) { return NodeNameOfSite(matrix.sites[site]); };
     nlohmann::ordered_json scenario;
     scenario["topology"]["type"] = "stacked";

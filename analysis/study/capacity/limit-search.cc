@@ -41,7 +41,7 @@ TrialOfRun(const Scenario& scenario, const RunResult& result)
     {
         if (error.empty() && request.outcome != "ok" && !mayFail)
         {
-            error = "requests fail with \"" + std::string(request.outcome) + '"';
+            error = "requests fail with \"" + request.outcome.Text() + '"';
         }
         if (!request.warmup && request.outcome == "ok")
         {

@@ -34,7 +34,7 @@ CpuPace::CpuPace(const CpuConfig& cpu, std::function<double()> random)
 }
 
 /// Uniform in 16 steps, so that one random number, which is expensive, serves eight pieces of work.
-double
+inline double
 CpuPace::NextJitter()
 {
     constexpr int STEPS = 16;
@@ -56,9 +56,19 @@ CpuPace::operator()(Duration now, Duration work)
         return work;
     }
     work += ScaledWork(std::min(work, TIME_SLICE), NextJitter());
-    m_slowLeft = now < m_slowEnd ? m_slowLeft : 0ns;
-    for (m_untilSlow -= work; m_untilSlow < 0ns;
-         m_untilSlow += ScaledWork(BETWEEN_SLOW_PHASES, 0.5 + m_random()))
+    m_untilSlow -= work;
+    return now < m_slowEnd || m_untilSlow < 0ns ? InSlowPhase(now, work) : work;
+}
+
+/// Begins the phases that are due. @return how long the work takes
+Duration
+CpuPace::InSlowPhase(Duration now, Duration work)
+{
+    if (now >= m_slowEnd)
+    {
+        m_slowLeft = 0ns;
+    }
+    for (; m_untilSlow < 0ns; m_untilSlow += ScaledWork(BETWEEN_SLOW_PHASES, 0.5 + m_random()))
     {
         m_slowLeft += SLOW_WORK;
         m_slowEnd = now + ScaledWork(SLOW_WORK, SLOWDOWN);

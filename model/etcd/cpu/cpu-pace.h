@@ -26,6 +26,7 @@ class CpuPace
 
   private:
     double NextJitter();
+    Duration InSlowPhase(Duration now, Duration work);
 
     std::function<double()> m_random;
     std::uint64_t m_jitterBits = 1; //!< The unused bits of a random number, below a leading 1.

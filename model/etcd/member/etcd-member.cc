@@ -135,12 +135,6 @@ EtcdMember::GetMemberId() const
     return m_id;
 }
 
-bool
-EtcdMember::IsReady() const
-{
-    return m_ready;
-}
-
 std::string
 EtcdMember::GetLeader() const
 {
@@ -228,12 +222,6 @@ EtcdMember::GetAlarms() const
     return m_server->Alarms();
 }
 
-bool
-EtcdMember::IsOutOfSpace() const
-{
-    return m_server->IsOutOfSpace();
-}
-
 void
 EtcdMember::Defragment(std::optional<Duration> takes)
 {
@@ -265,12 +253,6 @@ const SnapshotCounters&
 EtcdMember::GetSnapshotCounters() const
 {
     return m_snapshots->Counters();
-}
-
-const raft::Raft&
-EtcdMember::GetRaft() const
-{
-    return m_raft->Raft();
 }
 
 const Membership&
@@ -339,12 +321,6 @@ EtcdMember::Restart()
     }
     m_starting = true;
     ns3::Simulator::Schedule(ToTime(started - Now()), start);
-}
-
-bool
-EtcdMember::IsRunning() const
-{
-    return m_life.Lasts();
 }
 
 std::int64_t

@@ -127,7 +127,11 @@ class EtcdMember : public Application
     raft::NodeId GetMemberId() const;
 
     /// True once it serves clients.
-    bool IsReady() const;
+    bool IsReady() const
+    {
+        return m_ready;
+    }
+
     /// The leader it knows; empty if none.
     std::string GetLeader() const;
     /// When it last took a message from the leader it knew then, in simulated time; 0 if never.
@@ -161,7 +165,11 @@ class EtcdMember : public Application
     /// Members with a full store, as far as this one knows. While there is one, all refuse puts.
     const std::set<raft::NodeId>& GetAlarms() const;
     /// See EtcdServer::IsOutOfSpace.
-    bool IsOutOfSpace() const;
+    bool IsOutOfSpace() const
+    {
+        return m_server->IsOutOfSpace();
+    }
+
     /// etcdctl defrag: the backend's file shrinks to what is in use. See EtcdServer::Defragment.
     void Defragment(std::optional<Duration> takes = {});
     /// Make a request as an operator at this member. `done` is called with the answer, or never if
@@ -178,7 +186,11 @@ class EtcdMember : public Application
     }
 
     /// The consensus state.
-    const raft::Raft& GetRaft() const;
+    const raft::Raft& GetRaft() const
+    {
+        return m_raft->Raft();
+    }
+
     /// The cluster's members, after the changes that this member has applied.
     const Membership& GetMembers() const;
     bool IsLearner() const;
@@ -202,7 +214,11 @@ class EtcdMember : public Application
     /// Start again from what the disk holds. Nothing happens if it is running, or has been removed.
     void Restart();
 
-    bool IsRunning() const;
+    bool IsRunning() const
+    {
+        return m_life.Lasts();
+    }
+
 
     /// Whether its process has been started again, and is still reading its WAL.
     bool IsStarting() const

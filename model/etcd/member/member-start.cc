@@ -95,6 +95,10 @@ EtcdMember::StartApplication()
         std::make_unique<RaftNode>(RaftConfig(), *m_storage, m_config.Version(), RaftHandlers());
     m_server = std::make_unique<EtcdServer>(m_config, m_id, *m_cpu, m_storage->disk, *m_raft);
     m_server->Preload(m_setup.joining ? 0 : m_config.databaseSize.bytes);
+    if (m_setup.record != nullptr)
+    {
+        m_server->ShareMemoryWith(m_setup.record->data);
+    }
     m_server->Restore(InitialMembers(),
                       m_storage->log.Snapshot(),
                       m_storage->log.Entries(),
@@ -172,7 +176,7 @@ EtcdMember::StartCpu()
         m_config,
         *m_cpu,
         PeerStages::Handlers{.step = [this](const auto& message) { Take(message); },
-                             .write = [this](auto& messages) { m_peers->Send(messages); }});
+                             .write = [this](auto& queue, auto count) { m_peers->SendFirst(queue, count); }});
 }
 
 RaftNode::Handlers

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/etcd/member/peer-stages.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace etcdlab
@@ -26,12 +25,23 @@ PeerStages::PeerStages(const MemberConfig& config, ProcessCpu& cpu, Handlers han
 PeerStages::Stages&
 PeerStages::Of(raft::NodeId peer)
 {
-    return m_stages.try_emplace(peer, m_cpu).first->second;
+    for (const auto& stages : m_stages)
+    {
+        if (stages->peer == peer)
+        {
+            return *stages;
+        }
+    }
+    return *m_stages.emplace_back(std::make_unique<Stages>(peer, m_cpu));
 }
 
 Duration
 PeerStages::WorkOf(const raft::Message& message) const
 {
+    if (message.entries.empty())
+    {
+        return m_workWithoutEntries;
+    }
     std::uint64_t bytes = 0;
     for (const auto& entry : message.entries)
     {
@@ -48,14 +58,22 @@ PeerStages::Receive(const raft::Message& message)
         StepAfter(m_cpu.Run(Now(), Duration{0}, "message"), message);
         return true;
     }
-    auto& reader = Of(message.from).reader;
-    if (reader.Waiting() >= RECEIVE_BUFFER_MESSAGES)
+    auto& stages = Of(message.from);
+    if (stages.unread.size() >= RECEIVE_BUFFER_MESSAGES)
     {
         return false;
     }
-    // A plain capture would be const, so that each move of the function would copy the entries.
-    reader.Add(m_wakeup, WorkOf(message), [this, copy = message] { StepAfter(Now(), copy); });
+    stages.unread.push_back(message);
+    stages.reader.Add(m_wakeup, WorkOf(message), [this, &stages] { Read(stages); });
     return true;
+}
+
+void
+PeerStages::Read(Stages& stages)
+{
+    const auto message = std::move(stages.unread.front()); // Its step may stop the member.
+    stages.unread.pop_front();
+    StepAfter(Now(), message);
 }
 
 void
@@ -73,33 +91,31 @@ PeerStages::StepAfter(Duration read, const raft::Message& message)
 void
 PeerStages::Send(std::vector<raft::Message>& messages)
 {
-    // Each peer gets one batch. The last peer, which is a follower's only one, gets the vector itself.
-    while (!messages.empty())
+    for (auto& message : messages)
     {
-        const auto peer = messages.front().to;
-        const auto isForPeer = [peer](const raft::Message& message) { return message.to == peer; };
-        std::vector<raft::Message> batch;
-        if (std::ranges::all_of(messages, isForPeer))
+        auto& stages = Of(message.to);
+        if (stages.nextBatch++ == 0)
         {
-            batch.swap(messages);
+            m_recipients.push_back(&stages);
         }
-        else
-        {
-            std::copy_if(std::move_iterator(messages.begin()),
-                         std::move_iterator(messages.end()),
-                         std::back_inserter(batch),
-                         isForPeer);
-            std::erase_if(messages, isForPeer);
-        }
-        Duration work{0};
-        for (const auto& message : batch)
-        {
-            work += WorkOf(message);
-        }
-        Of(peer).writer.Add(m_wakeup, work, [this, batch = std::move(batch)]() mutable {
-            m_handlers.write(batch);
-        });
+        stages.nextWork += WorkOf(message);
+        stages.unwritten.push_back(std::move(message));
     }
+    for (auto* stages : m_recipients)
+    {
+        stages->batches.push_back(std::exchange(stages->nextBatch, 0));
+        stages->writer.Add(
+            m_wakeup, std::exchange(stages->nextWork, {}), [this, stages] { Write(*stages); });
+    }
+    m_recipients.clear();
+}
+
+void
+PeerStages::Write(Stages& stages) const
+{
+    const auto count = stages.batches.front();
+    stages.batches.pop_front();
+    m_handlers.write(stages.unwritten, count);
 }
 
 void

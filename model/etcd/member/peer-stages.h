@@ -8,7 +8,8 @@
 #include "model/etcd/server/cpu-stage.h"
 #include "model/raft/raft.h"
 
-#include <map>
+#include <memory>
+#include <vector>
 
 namespace etcdlab
 {
@@ -20,7 +21,8 @@ class PeerStages
     struct Handlers
     {
         std::function<void(const raft::Message&)> step;
-        std::function<void(std::vector<raft::Message>&)> write;
+        /// Write and flush the first messages of a queue, which are for one peer, and remove them.
+        std::function<void(Ring<raft::Message>&, std::size_t count)> write;
     };
 
     PeerStages(const MemberConfig& config, ProcessCpu& cpu, Handlers handlers);
@@ -40,26 +42,37 @@ class PeerStages
   private:
     struct Stages
     {
-        explicit Stages(ProcessCpu& cpu)
-            : reader(cpu, "message"),
+        Stages(raft::NodeId id, ProcessCpu& cpu)
+            : peer(id),
+              reader(cpu, "message"),
               writer(cpu, "send")
         {
         }
 
+        raft::NodeId peer;
         CpuStage reader;
+        Ring<raft::Message> unread; //!< One for each item of the reader.
         CpuStage writer;
+        Ring<raft::Message> unwritten;
+        Ring<std::size_t> batches; //!< How many of them each item of the writer takes.
+        std::size_t nextBatch = 0; //!< Only during Send: its messages and their work so far.
+        Duration nextWork{0};
     };
 
     Stages& Of(raft::NodeId peer);
     Duration WorkOf(const raft::Message& message) const;
+    void Read(Stages& stages);
+    void Write(Stages& stages) const;
     void StepAfter(Duration read, const raft::Message& message);
 
     const MemberConfig& m_config;
     CpuCosts m_costs;
     Duration m_wakeup = m_costs.PeerWakeup();
+    Duration m_workWithoutEntries = m_costs.PeerMessage(0, false);
     ProcessCpu& m_cpu;
     Handlers m_handlers;
-    std::map<raft::NodeId, Stages> m_stages;
+    std::vector<std::unique_ptr<Stages>> m_stages;
+    std::vector<Stages*> m_recipients; //!< Only during Send, in the order of their first messages.
     Lifetime m_life;
 };
 

@@ -55,6 +55,14 @@ struct PeerStreams::Connection
         return WriterOf(WriterOf(type).IsUp() ? type : PeerStreamType::MESSAGE);
     }
 
+    void Flush()
+    {
+        for (auto& writer : writers)
+        {
+            sent.streamBytes += writer.HasBatch() ? writer.Flush() : 0;
+        }
+    }
+
     void Activate()
     {
         activeSince = activeSince.value_or(Now());

@@ -27,7 +27,6 @@ PeerHttpClient::Stop()
     m_running.reset();
     for (auto& [number, exchange] : std::exchange(m_exchanges, {}))
     {
-        exchange.timer.Cancel();
         if (exchange.stream)
         {
             exchange.stream->Abort();
@@ -82,8 +81,7 @@ void
 PeerHttpClient::Connect(std::uint64_t number, const StreamOptions& options)
 {
     auto& exchange = m_exchanges.at(number);
-    exchange.timer = ns3::Simulator::Schedule(ToTime(m_options.dialTimeout),
-                                              [this, number] { End(number, nullptr); });
+    GiveUpAfter(number, m_options.dialTimeout);
     const auto connected =
         [this, running = std::weak_ptr(m_running), number](ByteStreamPtr stream) {
             if (!running.expired() && m_exchanges.contains(number))
@@ -101,7 +99,7 @@ PeerHttpClient::Connect(std::uint64_t number, const StreamOptions& options)
 void
 PeerHttpClient::Connected(std::uint64_t number, ByteStreamPtr stream)
 {
-    m_exchanges.at(number).timer.Cancel();
+    m_exchanges.at(number).timeout.reset();
     if (!stream)
     {
         End(number, nullptr);
@@ -118,7 +116,7 @@ PeerHttpClient::Begin(std::uint64_t number, ByteStreamPtr stream)
     exchange.stream->OnReceive([this, number](const Chunk& chunk) {
         for (const auto& mark : chunk.marks)
         {
-            if (const auto* answer = dynamic_cast<const PeerHttpAnswer*>(mark.message.get()))
+            if (const auto* answer = As<PeerHttpAnswer>(mark.message))
             {
                 End(number, answer);
                 return;
@@ -131,8 +129,7 @@ PeerHttpClient::Begin(std::uint64_t number, ByteStreamPtr stream)
     });
     if (m_options.replyTimeout > Duration{0})
     {
-        exchange.timer = ns3::Simulator::Schedule(ToTime(m_options.replyTimeout),
-                                                  [this, number] { End(number, nullptr); });
+        GiveUpAfter(number, m_options.replyTimeout);
     }
     constexpr std::uint32_t part = 1 << 30; // a chunk's size has 32 bits
     auto bytes = exchange.bytes;
@@ -150,7 +147,7 @@ PeerHttpClient::End(std::uint64_t number, const PeerHttpAnswer* answer)
 {
     auto ended = m_exchanges.extract(number);
     auto& exchange = ended.mapped();
-    exchange.timer.Cancel();
+    exchange.timeout.reset();
     if (exchange.stream && answer == nullptr)
     {
         exchange.stream->Abort();
@@ -164,6 +161,14 @@ PeerHttpClient::End(std::uint64_t number, const PeerHttpAnswer* answer)
         exchange.stream->Close();
     }
     exchange.done(answer); // may destroy this object
+}
+
+void
+PeerHttpClient::GiveUpAfter(std::uint64_t number, Duration timeout)
+{
+    auto& timer = m_exchanges.at(number).timeout;
+    timer = std::make_unique<Timer>([this, number] { End(number, nullptr); });
+    timer->Set(Now() + timeout);
 }
 
 void

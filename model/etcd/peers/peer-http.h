@@ -5,8 +5,8 @@
 
 #include "model/base/units.h"
 #include "model/transport/byte-stream.h"
+#include "model/simulator/timer.h"
 
-#include <ns3/event-id.h>
 #include <ns3/node.h>
 
 #include <cstdint>
@@ -104,13 +104,14 @@ class PeerHttpClient
         MessagePtr body;
         Done done;
         ByteStreamPtr stream; //!< nullptr while connecting
-        ns3::EventId timer;   //!< first of the connection, then of the answer
+        std::unique_ptr<Timer> timeout; //!< first of the connection, then of the answer
     };
 
     void Connect(std::uint64_t number, const StreamOptions& options);
     void Connected(std::uint64_t number, ByteStreamPtr stream);
     void Begin(std::uint64_t number, ByteStreamPtr stream);
     void End(std::uint64_t number, const PeerHttpAnswer* answer);
+    void GiveUpAfter(std::uint64_t number, Duration timeout);
     void Keep(std::uint32_t node, const ByteStreamPtr& stream);
 
     Network& m_network;

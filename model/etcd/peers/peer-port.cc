@@ -47,7 +47,7 @@ PeerPort::Receive(const ByteStreamPtr& stream, const Chunk& chunk)
 {
     for (const auto& mark : chunk.marks)
     {
-        if (const auto* request = dynamic_cast<const PeerHttpRequest*>(mark.message.get()))
+        if (const auto* request = As<PeerHttpRequest>(mark.message))
         {
             Serve(stream, *request); // there is no second one before the answer
             return;
@@ -64,7 +64,7 @@ PeerPort::Receive(const ByteStreamPtr& stream, const Chunk& chunk)
 void
 PeerPort::Serve(const ByteStreamPtr& stream, const PeerHttpRequest& request)
 {
-    if (const auto* get = dynamic_cast<const PeerHttpGet*>(request.body.get()))
+    if (const auto* get = As<PeerHttpGet>(request.body))
     {
         Answer(stream, request.keepAlive, get->replyBytes, nullptr);
         return;

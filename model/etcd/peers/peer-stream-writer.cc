@@ -110,7 +110,7 @@ PeerStreamWriter::Flush()
     m_stream->Send({static_cast<std::uint32_t>(bytes), batch});
     if (m_stream->Queued() > 0)
     {
-        m_waiting.emplace_back(m_stream->BytesSent(), batch->messages.size());
+        m_waiting.push_back({m_stream->BytesSent(), batch->messages.size()});
         m_waitingMessages += batch->messages.size();
         Update();
     }

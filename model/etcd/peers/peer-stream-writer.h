@@ -5,10 +5,10 @@
 #include "model/etcd/wire/raft-wire.h"
 #include "model/raft/types.h"
 #include "model/transport/byte-stream.h"
+#include "model/base/ring.h"
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -82,11 +82,11 @@ class PeerStreamWriter
     ByteStreamPtr m_stream; //!< nullptr while the peer has not dialled
     PeerStreamEncoder m_encoder;
     std::shared_ptr<RaftBatch> m_batch;            //!< being filled
-    std::deque<std::shared_ptr<RaftBatch>> m_sent; //!< to be used again when they have been read
+    Ring<std::shared_ptr<RaftBatch>> m_sent; //!< to be used again when they have been read
     std::uint64_t m_batchBytes = 0;
 
     /// Batches that the socket has not taken: where they end on the stream, and how many messages.
-    std::deque<std::pair<std::uint64_t, std::size_t>> m_waiting;
+    Ring<std::pair<std::uint64_t, std::size_t>> m_waiting;
     std::size_t m_waitingMessages = 0;
     std::uint64_t m_taken = 0; //!< bytes the socket had taken when last looked at
     Duration m_lastTaken{0};   //!< when m_taken last grew or nothing was waiting

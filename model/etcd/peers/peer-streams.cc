@@ -105,8 +105,7 @@ PeerStreams::Start()
             Dial(*connection, type);
         }
     }
-    m_heartbeat =
-        ns3::Simulator::Schedule(ToTime(LINK_HEARTBEAT_INTERVAL), &PeerStreams::Heartbeat, this);
+    m_heartbeat.Set(Now() + LINK_HEARTBEAT_INTERVAL);
 }
 
 void
@@ -326,23 +325,41 @@ PeerStreams::Drop(Connection& connection, const raft::Message& message)
     }
 }
 
+/// @param connection nullptr if the peer is unknown
+void
+PeerStreams::TakeOrDrop(Connection* connection, raft::Message& message)
+{
+    if (connection != nullptr && !Take(*connection, message))
+    {
+        Drop(*connection, message);
+    }
+}
+
 void
 PeerStreams::Send(std::vector<raft::Message>& messages)
 {
     for (auto& message : messages)
     {
-        auto* connection = Find(message.to);
-        if (connection != nullptr && !Take(*connection, message))
-        {
-            Drop(*connection, message);
-        }
+        TakeOrDrop(Find(message.to), message);
     }
     for (auto& connection : m_peers)
     {
-        for (auto& writer : connection->writers)
-        {
-            connection->sent.streamBytes += writer.HasBatch() ? writer.Flush() : 0;
-        }
+        connection->Flush();
+    }
+}
+
+void
+PeerStreams::SendFirst(Ring<raft::Message>& queue, std::size_t count)
+{
+    auto* connection = Find(queue.front().to);
+    for (; count > 0; --count)
+    {
+        TakeOrDrop(connection, queue.front());
+        queue.pop_front();
+    }
+    if (connection != nullptr)
+    {
+        connection->Flush();
     }
 }
 
@@ -360,8 +377,7 @@ PeerStreams::Heartbeat()
             }
         }
     }
-    m_heartbeat =
-        ns3::Simulator::Schedule(ToTime(LINK_HEARTBEAT_INTERVAL), &PeerStreams::Heartbeat, this);
+    m_heartbeat.Set(Now() + LINK_HEARTBEAT_INTERVAL);
     CheckDeadlines();
 }
 
@@ -394,7 +410,7 @@ PeerStreams::CheckDeadlines()
             }
         }
     }
-    if (next < Now() + ToDuration(ns3::Simulator::GetDelayLeft(m_heartbeat)))
+    if (next < Now() + m_heartbeat.TimeLeft())
     {
         RunAt(next, m_life.Guard([this] { CheckDeadlines(); }));
     }

@@ -10,8 +10,9 @@
 #include "model/etcd/wire/wire-size.h"
 #include "model/raft/types.h"
 #include "model/transport/byte-stream.h"
+#include "model/base/ring.h"
+#include "model/simulator/timer.h"
 
-#include <ns3/event-id.h>
 #include <ns3/node.h>
 
 #include <array>
@@ -119,6 +120,9 @@ class PeerStreams
     /// They are moved from.
     void Send(std::vector<raft::Message>& messages);
 
+    /// Send the first messages of a queue for one peer in the same way, and remove them.
+    void SendFirst(Ring<raft::Message>& queue, std::size_t count);
+
     /// Peers from whom a stream is up (rafthttp/transport.go: ActivePeers).
     std::size_t ActivePeers() const;
 
@@ -144,6 +148,7 @@ class PeerStreams
     Connection* Find(raft::NodeId id) const;
     std::unique_ptr<Connection> ConnectionTo(Peer peer);
     bool Take(Connection& peer, raft::Message& message);
+    void TakeOrDrop(Connection* peer, raft::Message& message);
     void Drop(Connection& peer, const raft::Message& message);
     bool Post(Connection& peer, raft::Message& message);
     void Posted(raft::NodeId to, const RaftPost& post, const PeerHttpAnswer* response);
@@ -165,7 +170,7 @@ class PeerStreams
     std::vector<std::unique_ptr<Connection>> m_formerPeers;
     PeerPort m_port;
     PeerCounters m_linkHeartbeats; //!< received
-    ns3::EventId m_heartbeat;
+    Timer m_heartbeat{[this] { Heartbeat(); }};
     /// Shared with callbacks: those that come after Stop see false.
     Lifetime m_life = Lifetime::Ended();
 };

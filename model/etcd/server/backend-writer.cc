@@ -99,16 +99,16 @@ BackendWriter::AfterWrite(Duration time, void (BackendWriter::*next)())
     }
     else
     {
-        m_writing = ns3::Simulator::Schedule(ToTime(time), next, this);
+        m_writing.Set(Now() + time);
     }
 }
 
 void
 BackendWriter::OnDiskStuck()
 {
-    if (!m_writing.IsExpired())
+    if (m_writing.IsSet())
     {
-        m_remaining = ToDuration(ns3::Simulator::GetDelayLeft(m_writing));
+        m_remaining = m_writing.TimeLeft();
         m_writing.Cancel();
     }
 }

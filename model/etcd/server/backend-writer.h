@@ -6,8 +6,6 @@
 #include "model/storage/backend.h"
 #include "model/storage/disk.h"
 
-#include <ns3/event-id.h>
-
 #include <functional>
 #include <optional>
 
@@ -104,7 +102,7 @@ class BackendWriter
     bool m_locked = false;
     std::optional<Duration> m_rewrite;         //!< a defragmentation that waits for a commit
     Timer m_timer{[this] { Commit(); }};       //!< runs only while something is pending
-    ns3::EventId m_writing;                    //!< the end of the present write
+    Timer m_writing{[this] { (this->*m_next)(); }}; //!< the end of the present write
     void (BackendWriter::*m_next)() = nullptr; //!< what follows the present write
     std::optional<Duration> m_remaining;       //!< time left of the write, while the disk is stuck
 };

@@ -6,7 +6,7 @@
 namespace etcdlab
 {
 
-CpuStage::CpuStage(ProcessCpu& cpu, const char* what)
+CpuStage::CpuStage(ProcessCpu& cpu, std::string_view what)
     : m_cpu(cpu),
       m_what(what)
 {
@@ -26,15 +26,16 @@ void
 CpuStage::TakeCore()
 {
     Duration left{0};
-    for (const auto& item : m_items)
+    for (std::size_t i = 0; i < m_items.size(); ++i)
     {
-        left += item.work;
+        left += m_items[i].work;
     }
     const auto batch = m_cpu.RunSerial(Now(), Duration{0}, left, m_what, m_serial);
     const double pace =
         left > Duration{0} ? ToSeconds(batch.end - batch.begin) / ToSeconds(left) : 1;
-    for (auto& item : m_items)
+    for (std::size_t i = 0; i < m_items.size(); ++i)
     {
+        auto& item = m_items[i];
         left -= item.work;
         item.done = batch.end - ScaledWork(left, pace);
     }

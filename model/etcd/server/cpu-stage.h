@@ -4,8 +4,8 @@
 
 #include "model/base/cpu.h"
 #include "model/simulator/timer.h"
+#include "model/base/ring.h"
 
-#include <deque>
 #include <functional>
 #include <optional>
 
@@ -17,7 +17,7 @@ class CpuStage
 {
   public:
     /// @param what see CpuWork
-    CpuStage(ProcessCpu& cpu, const char* what);
+    CpuStage(ProcessCpu& cpu, std::string_view what);
 
     /// @param wakeup is paid only if the stage is idle
     /// @param then called from a later event, when this work is done
@@ -40,9 +40,9 @@ class CpuStage
     void FinishItem();
 
     ProcessCpu& m_cpu;
-    const char* m_what;
+    std::string_view m_what;
     Duration m_serial{0};
-    std::deque<Item> m_items;
+    Ring<Item> m_items;
     Timer m_timer{[this] { FinishItem(); }};
 };
 

@@ -25,9 +25,10 @@ constexpr const char* ERROR_FUTURE_REVISION =
 void
 EtcdServer::Apply(std::vector<raft::Entry> entries)
 {
-    m_toApply.insert(m_toApply.end(),
-                     std::make_move_iterator(entries.begin()),
-                     std::make_move_iterator(entries.end()));
+    for (auto& entry : entries)
+    {
+        m_toApply.push_back(std::move(entry));
+    }
     ApplyNext();
 }
 
@@ -74,9 +75,9 @@ EtcdServer::TakeCore()
     m_scheduled = m_toApply.size();
     m_nextApply = Now();
     Duration work{0};
-    for (const auto& entry : m_toApply)
+    for (std::size_t i = 0; i < m_toApply.size(); ++i)
     {
-        work += m_costs.Apply(entry.bytes);
+        work += m_costs.Apply(m_toApply[i].bytes);
     }
     if (work > 0ns)
     {

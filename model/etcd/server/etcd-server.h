@@ -22,6 +22,7 @@
 #include "model/etcd/store/watchable-store.h"
 #include "model/etcd/wire/wire-size.h"
 #include "model/transport/grpc/grpc-connection.h"
+#include "model/base/ring.h"
 
 #include <algorithm>
 #include <deque>
@@ -72,6 +73,12 @@ class EtcdServer
     void Preload(std::uint64_t bytes)
     {
         m_store.Preload(bytes);
+    }
+
+    /// See KvStore::ShareMemoryWith.
+    void ShareMemoryWith(const KvStore& other)
+    {
+        m_store.ShareMemoryWith(other);
     }
 
     /// Rebuild the state at the process' start: the snapshot, if any, and the log up to `applied`.
@@ -294,7 +301,7 @@ class EtcdServer
 
     std::function<void(const raft::ConfChange*)> m_onMembersChanged;
 
-    std::deque<raft::Entry> m_toApply;
+    Ring<raft::Entry> m_toApply;
     bool m_applyPaused = false;
     bool m_applying = false;     //!< the next entry waits for its core or is being applied
     std::size_t m_scheduled = 0; //!< entries of m_toApply whose work a core has taken

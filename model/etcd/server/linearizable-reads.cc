@@ -16,7 +16,6 @@ using namespace std::chrono_literals;
 
 // etcdserver/v3_server.go: readIndexRetryTime (3.4.20 and later)
 constexpr Duration READ_INDEX_RETRY = 500ms;
-// etcdserver/api/v3rpc/rpctypes/error.go
 
 } // namespace
 
@@ -93,17 +92,15 @@ LinearizableReads::StartRound()
     m_roundReads = std::exchange(m_nextReads, {});
     m_round = m_asked = m_ids.Next();
     m_roundIndex = 0;
-    m_retry.Cancel();
-    m_retry = ns3::Simulator::Schedule(
-        ToTime(READ_INDEX_RETRY), &LinearizableReads::Retry, this, m_round);
+    m_retry.Set(Now() + READ_INDEX_RETRY);
     m_roundDeadline = Now() + m_config.RequestTimeout();
     m_raft.ReadIndex(m_round);
 }
 
 void
-LinearizableReads::Retry(raft::Context round)
+LinearizableReads::Retry()
 {
-    if (m_round != round || m_roundIndex != 0)
+    if (m_roundIndex != 0)
     {
         return;
     }
@@ -113,8 +110,7 @@ LinearizableReads::Retry(raft::Context round)
         FailRound(GrpcCode::UNAVAILABLE, ERROR_TIMEOUT);
         return;
     }
-    m_retry =
-        ns3::Simulator::Schedule(ToTime(READ_INDEX_RETRY), &LinearizableReads::Retry, this, round);
+    m_retry.Set(Now() + READ_INDEX_RETRY);
     AskAgain();
 }
 

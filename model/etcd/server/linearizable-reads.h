@@ -7,8 +7,7 @@
 #include "model/etcd/server/pending-requests.h"
 #include "model/etcd/server/raft-node.h"
 #include "model/etcd/wire/wire-size.h"
-
-#include <ns3/event-id.h>
+#include "model/simulator/timer.h"
 
 #include <cstdint>
 #include <functional>
@@ -76,7 +75,7 @@ class LinearizableReads
 
   private:
     void StartRound();
-    void Retry(raft::Context round);
+    void Retry();
     void AskAgain();
     void Release();
     void FailRound(GrpcCode code, const char* error);
@@ -102,7 +101,7 @@ class LinearizableReads
     Duration m_roundDeadline{0};
     std::uint64_t m_failedRounds = 0;
     std::uint64_t m_slowRounds = 0;
-    ns3::EventId m_retry;
+    Timer m_retry{[this] { Retry(); }}; //!< It runs only during a round.
     Lifetime m_life;
 };
 

@@ -5,9 +5,9 @@
 #include "model/etcd/member-config.h"
 #include "model/etcd/server-result.h"
 #include "model/simulator/timer.h"
+#include "model/base/ring.h"
 
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <unordered_map>
 
@@ -60,7 +60,7 @@ class PendingRequests
     const MemberConfig& m_config;
     TimedOut m_timedOut;
     std::unordered_map<std::uint64_t, Done> m_waiters; //!< looked up, never iterated
-    std::deque<Deadline> m_deadlines;                  //!< ascending: all timeouts are equal
+    Ring<Deadline> m_deadlines;                  //!< ascending: all timeouts are equal
     Timer m_timeout{[this] { CheckTimeouts(); }};
 };
 

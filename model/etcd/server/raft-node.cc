@@ -264,7 +264,7 @@ RaftNode::SendOnlyMessages()
 void
 RaftNode::AwaitWrite(Duration time)
 {
-    m_writing = ns3::Simulator::Schedule(ToTime(time), &RaftNode::Written, this);
+    m_writing.Set(Now() + time);
 }
 
 void
@@ -299,9 +299,9 @@ RaftNode::Resume()
 void
 RaftNode::OnDiskStuck()
 {
-    if (m_syncing && !m_writing.IsExpired())
+    if (m_syncing && m_writing.IsSet())
     {
-        m_remaining = ToDuration(ns3::Simulator::GetDelayLeft(m_writing));
+        m_remaining = m_writing.TimeLeft();
         m_writing.Cancel();
     }
 }

@@ -127,7 +127,7 @@ ClientService::Serve(const RpcRequest& call, const GrpcServer::Responder& respon
         Work(Duration{0}, std::move(handle));
         return;
     }
-    const auto* kv = dynamic_cast<const KvCall*>(call.body.get());
+    const auto* kv = As<KvCall>(call.body);
     const bool isWrite = kv != nullptr && !IsReadOnly(kv->request);
     const auto connection = respond.Connection();
     StageOf(connection)
@@ -141,19 +141,20 @@ ClientService::Serve(const RpcRequest& call, const GrpcServer::Responder& respon
 CpuStage&
 ClientService::StageOf(const std::weak_ptr<const GrpcConnection>& connection)
 {
-    if (!m_connections.contains(connection))
+    if (const auto found = m_connections.find(connection); found != m_connections.end())
     {
-        std::erase_if(m_connections, [](const auto& each) {
-            return each.first.expired() && each.second.Waiting() == 0;
-        });
+        return found->second;
     }
+    std::erase_if(m_connections, [](const auto& each) {
+        return each.first.expired() && each.second.Waiting() == 0;
+    });
     return m_connections.try_emplace(connection, m_cpu, "connection").first->second;
 }
 
 void
 ClientService::Handle(const MessagePtr& body, const GrpcServer::Responder& respond)
 {
-    const auto* kv = dynamic_cast<const KvCall*>(body.get());
+    const auto* kv = As<KvCall>(body);
     if (kv == nullptr)
     {
         ServeStatus(respond);
@@ -220,15 +221,13 @@ ClientService::Answer(const ServerResult& result, const GrpcServer::Responder& r
     }
     const auto header = Header();
     const auto bytes = static_cast<std::uint32_t>(ResponseBytes(result.response, header));
-    RpcResponse response{GrpcCode::OK,
-                         "",
-                         bytes,
-                         std::make_shared<KvReply>(result.response,
-                                                   m_self.name,
-                                                   m_self.incarnation,
-                                                   header.leaderId == raft::NO_NODE
-                                                       ? ""
-                                                       : m_self.nameOf(header.leaderId))};
+    const auto leader =
+        header.leaderId == raft::NO_NODE ? Symbol() : Symbol(m_self.nameOf(header.leaderId));
+    RpcResponse response{
+        GrpcCode::OK,
+        {},
+        bytes,
+        std::make_shared<KvReply>(result.response, m_self.name, m_self.incarnation, leader)};
     const auto* range = std::get_if<RangeResponse>(&result.response);
     if (range == nullptr || !m_costs.IsDetailed())
     {
@@ -241,7 +240,7 @@ ClientService::Answer(const ServerResult& result, const GrpcServer::Responder& r
                                     bytes,
                                     connection && connection->UsesTls());
     RunAt(m_cpu.Run(Now(), work, "range"),
-          m_life.Guard([respond, response = std::move(response)] { respond(response); }));
+          m_life.Guard([respond, response = std::move(response)]() mutable { respond(std::move(response)); }));
 }
 
 void

@@ -26,7 +26,7 @@ namespace etcdlab
 /// The member that answers, as ClientService needs to know it.
 struct ServingMember
 {
-    std::string name;
+    Symbol name;
     raft::NodeId id = raft::NO_NODE;
     std::uint64_t clusterId = 0;
     std::uint32_t incarnation = 0; //!< restarts so far

@@ -24,11 +24,14 @@ KvStore::History::Versions() const
 void
 KvStore::History::Append(const Version& version)
 {
-    if (m_size < m_shared->size())
+    if (m_size < m_shared->size() && (*m_shared)[m_size] != version)
     {
         m_shared = std::make_shared<std::vector<Version>>(Versions().begin(), Versions().end());
     }
-    m_shared->push_back(version);
+    if (m_size == m_shared->size())
+    {
+        m_shared->push_back(version);
+    }
     ++m_size;
 }
 
@@ -82,7 +85,25 @@ KvStore::Find(const std::string& key, const std::string& rangeEnd) const
     {
         return {m_keys.lower_bound(key), m_keys.lower_bound(rangeEnd)};
     }
-    return m_keys.equal_range(key);
+    const auto found = m_keys.find(key);
+    return {found, found == m_keys.end() ? found : std::next(found)};
+}
+
+KvStore::History&
+KvStore::HistoryOf(const std::string& key)
+{
+    const auto place = m_keys.lower_bound(key);
+    if (place != m_keys.end() && place->first == key)
+    {
+        return place->second;
+    }
+    auto& pooled = (*m_pool)[key];
+    auto versions = pooled.lock();
+    if (!versions)
+    {
+        pooled = versions = std::make_shared<std::vector<Version>>();
+    }
+    return m_keys.emplace_hint(place, key, std::move(versions))->second;
 }
 
 Revision
@@ -96,7 +117,7 @@ KvStore::ModRevision(const std::string& key) const
 void
 KvStore::PutAt(const PutRequest& request, Revision revision, std::vector<KeyValue>* changes)
 {
-    auto& history = m_keys[request.key];
+    auto& history = HistoryOf(request.key);
     const auto versions = history.Versions();
     const bool exists = !versions.empty() && versions.back().version > 0;
     Add(request.key,

@@ -12,6 +12,7 @@
 #include <set>
 #include <span>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 namespace etcdlab
@@ -24,6 +25,12 @@ namespace etcdlab
 class KvStore
 {
   public:
+    /// From now on, keep versions that are equal in both stores only once. That changes no content.
+    void ShareMemoryWith(const KvStore& other)
+    {
+        m_pool = other.m_pool;
+    }
+
     /// Why a request cannot be carried out (mvcc/kv.go).
     enum class Refusal
     {
@@ -128,21 +135,30 @@ class KvStore
         Revision modRevision = 0;
         std::int64_t version = 0; //!< 0: a deletion
         std::int64_t lease = 0;
+
+        bool operator==(const Version&) const = default;
     };
 
-    /// One key's life: its versions by ascending modification revision. Copies share their versions,
-    /// so that a snapshot takes no time and memory for each of them.
+    using SharedVersions = std::shared_ptr<std::vector<Version>>;
+
+    /// One key's life: its versions by ascending modification revision. Histories share their versions for
+    /// as long as they agree, so that a snapshot or another member takes no memory for them.
     class History
     {
       public:
+        /// An empty history. @param expected what another one has appended
+        explicit History(SharedVersions expected)
+            : m_shared(std::move(expected))
+        {
+        }
+
         std::span<const Version> Versions() const;
         const Version* At(Revision revision) const; //!< nullptr if it did not exist then
         void Append(const Version& version);
         void Forget(std::size_t oldest);
 
       private:
-        /// A copy may have appended further ones.
-        std::shared_ptr<std::vector<Version>> m_shared = std::make_shared<std::vector<Version>>();
+        SharedVersions m_shared; //!< Another history may have appended further ones.
         std::size_t m_size = 0;
     };
 
@@ -153,6 +169,7 @@ class KvStore
 
     std::pair<Keys::const_iterator, Keys::const_iterator> Find(const std::string& key,
                                                                const std::string& rangeEnd) const;
+    History& HistoryOf(const std::string& key);
     Revision ModRevision(const std::string& key) const;
     void PutAt(const PutRequest& request, Revision revision, std::vector<KeyValue>* changes);
     Refusal CheckRange(const RangeRequest& range) const;
@@ -164,7 +181,11 @@ class KvStore
                           Revision revision,
                           std::vector<KeyValue>* changes);
 
+    /// The versions with which each key began in any of the stores that share their memory.
+    using Pool = std::unordered_map<std::string, SharedVersions::weak_type>;
+
     Keys m_keys;
+    std::shared_ptr<Pool> m_pool = std::make_shared<Pool>();
     /// The keys that DeleteRange has removed one at a time. They have lost their initial value.
     std::set<std::string> m_deleted;
     Revision m_revision = 1;

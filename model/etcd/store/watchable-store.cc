@@ -27,13 +27,13 @@ WatchBuffer::Events() const
 }
 
 bool
-WatchBuffer::Put(const WatchNotification& notification)
+WatchBuffer::Put(WatchNotification&& notification)
 {
     if (m_queue.size() >= CAPACITY)
     {
         return false;
     }
-    m_queue.push_back(notification);
+    m_queue.push_back(std::move(notification));
     m_filled();
     return true;
 }
@@ -55,6 +55,7 @@ WatchableStore::Watch(WatchBuffer& buffer, std::string key, std::string rangeEnd
     watcher.rangeEnd = std::move(rangeEnd);
     watcher.start = watcher.next = start == 0 ? present + 1 : start;
     auto& added = m_watchers.emplace(m_nextKey++, std::move(watcher)).first->second;
+    m_index.clear();
     SetState(added, added.next > present ? State::SYNCED : State::UNSYNCED);
     return added.id;
 }
@@ -77,6 +78,7 @@ WatchableStore::Cancel(WatchBuffer& buffer, WatchId watch)
     }
     SetState(found->second, State::SYNCED);
     m_watchers.erase(found);
+    m_index.clear();
     buffer.Forget(watch);
     return true;
 }
@@ -96,6 +98,7 @@ WatchableStore::CancelAll(WatchBuffer& buffer)
             ++it;
         }
     }
+    m_index.clear();
     buffer.m_queue.clear();
 }
 
@@ -109,13 +112,53 @@ WatchableStore::SetState(Watcher& watcher, State state)
     watcher.state = state;
 }
 
+void
+WatchableStore::BuildIndex()
+{
+    for (const auto& watcher : m_watchers)
+    {
+        m_index.push_back({&watcher, std::max(watcher.second.key, watcher.second.rangeEnd)});
+    }
+    std::ranges::stable_sort(m_index, {}, &IndexEntry::Key);
+    for (std::size_t i = 1; i < m_index.size(); ++i)
+    {
+        m_index[i].lastEnd = std::max(m_index[i].lastEnd, m_index[i - 1].lastEnd);
+    }
+}
+
+/// @return their keys in m_watchers, ascending
+std::vector<std::uint64_t>
+WatchableStore::WatchersOf(const std::vector<KeyValue>& changes)
+{
+    if (m_index.empty())
+    {
+        BuildIndex();
+    }
+    std::vector<std::uint64_t> numbers;
+    for (const auto& change : changes)
+    {
+        auto entry = std::ranges::upper_bound(m_index, change.key, {}, &IndexEntry::Key);
+        while (entry != m_index.begin() && (--entry)->lastEnd >= change.key)
+        {
+            if (entry->watcher->second.Watches(change.key))
+            {
+                numbers.push_back(entry->watcher->first);
+            }
+        }
+    }
+    std::ranges::sort(numbers);
+    numbers.erase(std::unique(numbers.begin(), numbers.end()), numbers.end());
+    return numbers;
+}
+
 // watchableStore.notify
 void
 WatchableStore::Notify(const std::vector<KeyValue>& changes)
 {
     const auto revision = m_store.CurrentRevision();
-    for (auto& [number, watcher] : m_watchers)
+    for (const auto number : WatchersOf(changes))
     {
+        auto& watcher = m_watchers.at(number);
         if (watcher.state != State::SYNCED || revision < watcher.next)
         {
             continue;
@@ -128,12 +171,8 @@ WatchableStore::Notify(const std::vector<KeyValue>& changes)
                 notification.events.push_back(change);
             }
         }
-        if (notification.events.empty())
-        {
-            continue;
-        }
         watcher.next = revision + 1;
-        if (!watcher.buffer->Put(notification))
+        if (!watcher.buffer->Put(std::move(notification)))
         {
             watcher.undelivered = std::move(notification);
             SetState(watcher, State::VICTIM);
@@ -199,6 +238,7 @@ WatchableStore::SyncWatchers()
         }
         SetState(it->second, State::SYNCED);
         it = m_watchers.erase(it);
+        m_index.clear();
     }
     m_syncFrom = it == m_watchers.end() ? 0 : it->first;
     return m_unsynced > 0 && m_unsynced < before;
@@ -215,7 +255,7 @@ WatchableStore::SyncOne(Watcher& watcher)
     }
     WatchNotification notification{watcher.id, present, TakeBatch(watcher), 0};
     const bool more = watcher.next <= present;
-    if (notification.events.empty() || watcher.buffer->Put(notification))
+    if (notification.events.empty() || watcher.buffer->Put(std::move(notification)))
     {
         SetState(watcher, more ? State::UNSYNCED : State::SYNCED);
         return true;
@@ -260,7 +300,7 @@ WatchableStore::RetryVictims()
         }
         // It has seen the store up to, but not including, its next revision.
         watcher.undelivered.revision = watcher.next - 1;
-        if (watcher.buffer->Put(watcher.undelivered))
+        if (watcher.buffer->Put(std::move(watcher.undelivered)))
         {
             watcher.undelivered = {};
             SetState(watcher, watcher.next <= present ? State::UNSYNCED : State::SYNCED);

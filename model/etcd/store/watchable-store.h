@@ -44,7 +44,7 @@ class WatchBuffer
     /// mvcc/watchable_store.go: chanBufLen
     static constexpr std::size_t CAPACITY = 128;
 
-    /// @param filled called whenever something has been put in
+    /// @param filled called whenever something has been put in. It must not cancel a watch.
     explicit WatchBuffer(std::function<void()> filled)
         : m_filled(std::move(filled))
     {
@@ -69,8 +69,8 @@ class WatchBuffer
   private:
     friend class WatchableStore;
 
-    /// @return false if there is no room
-    bool Put(const WatchNotification& notification);
+    /// @return false if there is no room. The notification is then not moved from.
+    bool Put(WatchNotification&& notification);
     void Forget(WatchId watch);
 
     std::deque<WatchNotification> m_queue;
@@ -186,6 +186,20 @@ class WatchableStore
 
     using Watchers = std::map<std::uint64_t, Watcher>;
 
+    /// A watcher in the index of their ranges.
+    struct IndexEntry
+    {
+        const Watchers::value_type* watcher;
+        std::string_view lastEnd; //!< The highest key or end of a range, of it and of those before it.
+
+        const std::string& Key() const
+        {
+            return watcher->second.key;
+        }
+    };
+
+    std::vector<std::uint64_t> WatchersOf(const std::vector<KeyValue>& changes);
+    void BuildIndex();
     Watchers::iterator Find(const WatchBuffer& buffer, WatchId watch);
     void SetState(Watcher& watcher, State state);
     /// @return false if the watch has ended
@@ -195,6 +209,7 @@ class WatchableStore
 
     const KvStore& m_store;
     Watchers m_watchers; //!< by order of creation
+    std::vector<IndexEntry> m_index; //!< By key. Emptied when m_watchers changes.
     std::uint64_t m_nextKey = 0;
     std::uint64_t m_syncFrom = 0; //!< where the next pass over the unsynced ones begins
     std::size_t m_unsynced = 0;

@@ -238,8 +238,8 @@ ApiServerLoops::AskStatus(std::size_t endpoint)
                   m_life.Guard([this, endpoint, record, body](const RpcResult& result) mutable {
                       record.end = Now();
                       record.responseBytes = result.response.bytes;
-                      record.member = RequestLog::Name(body->sentTo);
-                      record.outcome = result.Ok() ? "ok" : RequestLog::Name(result.response.error);
+                      record.member = Symbol(body->sentTo);
+                      record.outcome = result.Ok() ? Symbol("ok") : Symbol(result.response.error);
                       if (const auto* reply =
                               dynamic_cast<const StatusReply*>(result.response.body.get()))
                       {

@@ -41,8 +41,8 @@ class ComponentClient::OpenWatch : public ApiWatch
 
 ComponentClient::ComponentClient(ApiServer& server, const ComponentOptions& options)
     : m_server(server),
-      m_caller{RequestLog::Name(options.component),
-               RequestLog::Name(options.origin.empty() ? options.component : options.origin),
+      m_caller{Symbol(options.component),
+               Symbol(options.origin.empty() ? options.component : options.origin),
                options.user},
       m_route{&server,
               options.balancer,
@@ -181,7 +181,7 @@ ComponentClient::Finish(std::uint64_t stream, const ApiResult& result)
         .end = Now(),
         .component = m_caller.name,
         .verb = call.verb,
-        .resource = RequestLog::Name(
+        .resource = Symbol(
             call.subresource.empty() ? resource : resource + "/" + std::string(call.subresource)),
         .nameSpace = call.key.nameSpace,
         .name = call.key.name,

@@ -2,9 +2,7 @@
 #include "model/kubernetes/api-server/etcd-client.h"
 
 #include "model/etcd/store/errors.h"
-#include "model/simulator/clock.h"
-
-#include <ns3/event-id.h>
+#include "model/simulator/timer.h"
 
 #include <algorithm>
 #include <utility>
@@ -53,12 +51,12 @@ struct EtcdClient::Pending
     std::uint32_t attempts = 0;
     std::uint32_t repetitions = 0; //!< Those for EtcdAccess::retries.
     GrpcChannel::CallId call = 0;  //!< the last attempt
-    ns3::EventId deadline;
+    std::optional<Timer> deadline;
 };
 
 EtcdClient::EtcdClient(const EtcdAccess& access, std::string_view resource)
     : m_access(access),
-      m_resource(RequestLog::Name(resource)),
+      m_resource(Symbol(resource)),
       m_channel(*access.network,
                 access.node,
                 access.endpoints,
@@ -137,18 +135,15 @@ EtcdClient::Call(Request request, std::string_view kind, const Context& context,
     if (call.deadline)
     {
         const auto left = std::max(context.deadline - Now(), Duration(0));
-        // The event holds the call weakly, because the call holds the event.
-        pending->deadline = ns3::Simulator::Schedule(
-            ToTime(left), m_life.Guard([this, weak = std::weak_ptr(pending)] {
-                if (const auto overdue = weak.lock())
-                {
-                    m_channel.Cancel(overdue->call);
-                    RpcResult result;
-                    result.response.code = GrpcCode::DEADLINE_EXCEEDED;
-                    result.response.error = "context deadline exceeded";
-                    Ended(*overdue, result);
-                }
-            }));
+        const auto expired = m_life.Guard([this, weak = std::weak_ptr(pending)] {
+            const auto overdue = weak.lock(); // It owns the timer, and its end may release it.
+            m_channel.Cancel(overdue->call);
+            RpcResult result;
+            result.response.code = GrpcCode::DEADLINE_EXCEEDED;
+            result.response.error = "context deadline exceeded";
+            Ended(*overdue, result);
+        });
+        pending->deadline.emplace(expired).Set(Now() + left);
     }
     pending->request = std::move(call);
     Try(pending);
@@ -174,7 +169,7 @@ EtcdClient::Try(const std::shared_ptr<Pending>& pending)
                 }));
                 return;
             }
-            pending->deadline.Cancel();
+            pending->deadline.reset();
             Ended(*pending, result);
         }));
 }
@@ -216,18 +211,18 @@ EtcdClient::Ended(Pending& pending, const RpcResult& result)
     answer.error = result.response.error;
     record.responseBytes = result.response.bytes;
     record.outcome = "ok";
-    const auto* reply = dynamic_cast<const KvReply*>(result.response.body.get());
+    const auto* reply = As<KvReply>(result.response.body);
     const auto& call = static_cast<const KvCall&>(*pending.request.body);
     if (reply != nullptr)
     {
         answer.response = &reply->response;
-        record.member = RequestLog::Name(reply->member);
+        record.member = reply->member;
         record.count = KeysIn(reply->response);
     }
     else
     {
-        record.member = RequestLog::Name(call.sentTo);
-        record.outcome = RequestLog::Name(answer.error.empty() ? GrpcCodeName(answer.code)
+        record.member = Symbol(call.sentTo);
+        record.outcome = Symbol(answer.error.empty() ? GrpcCodeName(answer.code)
                                                                : std::string_view(answer.error));
     }
     m_access.log->Add(record);

@@ -23,7 +23,7 @@ namespace etcdlab::kube
 /// The origin and the deadline of a request to etcd.
 struct Context
 {
-    std::string_view origin; //!< a literal, or from RequestLog::Name
+    std::string_view origin; //!< a literal, or the text of a Symbol
     Duration deadline{0};    //!< simulated time; 0: none
 };
 

@@ -110,7 +110,7 @@ RegistryStore::Release(Object service, Context context)
         m_parts.data.serviceIps.Release(number);
         return true;
     };
-    m_parts.serviceIps.Change({RequestLog::Name("service IP release")}, release)
+    m_parts.serviceIps.Change({Symbol("service IP release")}, release)
         .Then([](const Refusal&) {});
 }
 

@@ -6,14 +6,6 @@
 namespace etcdlab::kube
 {
 
-std::string_view
-RequestLog::Name(std::string_view text)
-{
-    static std::set<std::string, std::less<>> names;
-    const auto found = names.find(text);
-    return found != names.end() ? *found : *names.emplace(text).first;
-}
-
 void
 RequestLog::Add(EtcdRequest request)
 {

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "model/base/units.h"
+#include "model/base/symbol.h"
 
 #include <cstdint>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,7 +13,7 @@
 namespace etcdlab::kube
 {
 
-/// One request to etcd. All names are literals or from RequestLog::Name.
+/// One request to etcd. All names are literals or the texts of Symbols.
 struct EtcdRequest
 {
     Duration start{0};               //!< when the API server called
@@ -57,9 +57,6 @@ class RequestLog
     RequestLog() = default;
     RequestLog(const RequestLog&) = delete;
     RequestLog& operator=(const RequestLog&) = delete;
-
-    /// The same text, kept as long as the program runs. Records outlive the world of their run.
-    static std::string_view Name(std::string_view text);
 
     void Add(EtcdRequest request);
     void Add(ApiRequest request);

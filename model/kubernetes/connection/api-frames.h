@@ -22,7 +22,7 @@ enum class UserKind
     ORDINARY
 };
 
-/// Who makes a request. The names are literals or from RequestLog::Name.
+/// Who makes a request. The names are literals or the texts of Symbols.
 struct Caller
 {
     std::string_view name;   //!< Its flow in API Priority and Fairness.

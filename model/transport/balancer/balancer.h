@@ -112,6 +112,7 @@ class Balancer
     virtual std::vector<std::size_t> Choices(const SubConnStates& states) const
     {
         std::vector<std::size_t> ready;
+        ready.reserve(states.size());
         for (std::size_t i = 0; i < states.size(); ++i)
         {
             if (states[i] == SubConnState::READY)

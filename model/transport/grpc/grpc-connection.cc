@@ -48,7 +48,7 @@ GrpcConnection::GrpcConnection(Role role, ByteStreamPtr stream)
     : m_role(role),
       m_stream(std::move(stream))
 {
-    m_stream->OnReceive([this](Chunk chunk) { HandleChunk(chunk); });
+    m_stream->OnReceive([this](const Chunk& chunk) { HandleChunk(chunk); });
     m_stream->OnEnd([this](StreamEnd) { HandleEnd(); });
 }
 
@@ -122,7 +122,7 @@ GrpcConnection::Start(bool tls)
 
 /// Send bytes, in TLS with the overhead of their records. A record is read when all of it has come.
 void
-GrpcConnection::Write(Chunk chunk)
+GrpcConnection::Write(Chunk&& chunk)
 {
     if (m_tls)
     {

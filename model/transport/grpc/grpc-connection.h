@@ -7,6 +7,7 @@
 #include "model/transport/grpc/bdp-estimator.h"
 #include "model/transport/grpc/flow-control.h"
 #include "model/transport/grpc/keepalive.h"
+#include "model/base/symbol.h"
 
 #include <cstdint>
 #include <functional>
@@ -70,14 +71,14 @@ struct RpcResponse
 /// Body of an answer whose header says which member gave it (etcd's ResponseHeader).
 struct MemberAnswer : Message
 {
-    MemberAnswer(std::string memberName, std::string leaderName)
-        : member(std::move(memberName)),
-          leader(std::move(leaderName))
+    MemberAnswer(Symbol memberName, Symbol leaderName)
+        : member(memberName),
+          leader(leaderName)
     {
     }
 
-    std::string member;
-    std::string leader; //!< as that member knows; empty: nobody, or the answer does not say
+    Symbol member;
+    Symbol leader; //!< as that member knows; empty: nobody, or the answer does not say
 };
 
 /// A message of a streaming call.
@@ -262,7 +263,7 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection>
     struct Keepalive;
     struct Draining;
 
-    void Write(Chunk chunk);
+    void Write(Chunk&& chunk);
     void UseTls();
     void HandleChunk(const Chunk& chunk);
     void HandleFrame(const Frame& frame);

@@ -104,6 +104,12 @@ class GrpcServer
     /// The sum over all connections, past ones included.
     GrpcTraffic Traffic() const;
 
+    /// The same without the bytes on the wire of open connections, which take time to add up.
+    const GrpcTraffic& MessageTraffic() const
+    {
+        return *m_traffic;
+    }
+
   private:
     void Accept(ByteStreamPtr stream);
     bool StopListening();

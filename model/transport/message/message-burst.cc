@@ -13,7 +13,7 @@ namespace
 {
 
 /// A packet without data, and the event of its arrival at the next node.
-struct LonePacket final : ns3::EventImpl
+struct LonePacket final : ModelEvent
 {
     const MessageWan& wan;
     const MessagePath& path;
@@ -36,7 +36,7 @@ struct LonePacket final : ns3::EventImpl
     {
         if (path.hops.empty())
         {
-            ScheduleArrival(path, Duration(0), this);
+            ScheduleAt(path.target, Duration(0), *this);
             return;
         }
         const auto& [link, direction] = path.hops[hop++];
@@ -44,12 +44,11 @@ struct LonePacket final : ns3::EventImpl
         const auto passage = link->Pass(direction, packet, now, wan.IsBlocked(path));
         if (passage.lost.empty())
         {
-            ScheduleArrival(path, passage.arrival - now, this);
+            ScheduleAt(path.target, passage.arrival - now, *this);
         }
     }
 
-  protected:
-    void Notify() override
+    void Run() override
     {
         hop < path.hops.size() ? Forward() : arrived();
     }
@@ -60,7 +59,7 @@ struct LonePacket final : ns3::EventImpl
 MessageBurstPtr
 MessageBurst::TakeFront(std::uint32_t count, std::uint32_t segment)
 {
-    const auto front = from->GetContext().spare.Take(from, chunk.TakeFront(count * segment));
+    MessageBurstPtr front = new MessageBurst(from, chunk.TakeFront(count * segment));
     static_cast<MessageSegments&>(*front) = *this;
     front->end = start + std::uint64_t{count} * segment;
     front->packets = count;
@@ -71,53 +70,9 @@ MessageBurst::TakeFront(std::uint32_t count, std::uint32_t segment)
 }
 
 void
-MessageBurst::Notify()
+MessageBurst::Run()
 {
-    const auto sender = from;
-    sender->Travel(*this);
-    if (GetReferenceCount() == 1) // nobody but the simulator has it: it has arrived, or is lost
-    {
-        from = nullptr;
-        sender->GetContext().spare.Add(*this);
-    }
-}
-
-SpareBursts::~SpareBursts()
-{
-    for (auto* burst : m_bursts)
-    {
-        burst->Unref();
-    }
-}
-
-MessageBurstPtr
-SpareBursts::Take(std::shared_ptr<MessageStream> sender, Chunk&& data)
-{
-    if (m_bursts.empty())
-    {
-        return ns3::Create<MessageBurst>(std::move(sender), std::move(data));
-    }
-    const MessageBurstPtr burst(m_bursts.back(), false);
-    m_bursts.pop_back();
-    static_cast<MessageSegments&>(*burst) = {};
-    burst->from = std::move(sender);
-    burst->chunk = std::move(data);
-    return burst;
-}
-
-void
-SpareBursts::Add(MessageBurst& burst)
-{
-    burst.chunk = {};
-    burst.Ref();
-    m_bursts.push_back(&burst);
-}
-
-void
-ScheduleArrival(const MessagePath& path, Duration delay, ns3::EventImpl* event)
-{
-    event->Ref(); // the simulator takes it over
-    ScheduleAt(path.target, delay, event);
+    from->Travel(*this);
 }
 
 void
@@ -135,7 +90,7 @@ SendPacket(const MessageWan& wan,
            const MessageLink::Packets& packet,
            std::function<void()> arrived)
 {
-    ns3::Create<LonePacket>(wan, path, packet, std::move(arrived))->Forward();
+    boost::intrusive_ptr<LonePacket>(new LonePacket(wan, path, packet, std::move(arrived)))->Forward();
 }
 
 } // namespace etcdlab

@@ -4,12 +4,10 @@
 
 #include "model/transport/byte-stream.h"
 #include "model/transport/message/message-wan.h"
-
-#include <ns3/event-impl.h>
+#include "model/simulator/event-loop.h"
 
 #include <functional>
 #include <memory>
-#include <vector>
 
 namespace etcdlab
 {
@@ -31,7 +29,7 @@ struct MessageSegments
 };
 
 /// Such segments on their way, and the event of their arrival at the next node.
-struct MessageBurst final : ns3::EventImpl, MessageSegments
+struct MessageBurst final : ModelEvent, MessageSegments
 {
     MessageBurst(std::shared_ptr<MessageStream> sender, Chunk&& data)
         : from(std::move(sender)),
@@ -43,34 +41,12 @@ struct MessageBurst final : ns3::EventImpl, MessageSegments
     Chunk chunk;
 
     /// Split off the first segments. @param count below `packets` @param segment a full one's bytes
-    ns3::Ptr<MessageBurst> TakeFront(std::uint32_t count, std::uint32_t segment);
+    boost::intrusive_ptr<MessageBurst> TakeFront(std::uint32_t count, std::uint32_t segment);
 
-  protected:
-    void Notify() override;
+    void Run() override;
 };
 
-using MessageBurstPtr = ns3::Ptr<MessageBurst>;
-
-/// Bursts that have arrived, to be sent again with other data: so a message takes no memory.
-class SpareBursts
-{
-  public:
-    SpareBursts() = default;
-    ~SpareBursts();
-    SpareBursts(const SpareBursts&) = delete;
-    SpareBursts& operator=(const SpareBursts&) = delete;
-
-    /// @return a burst with these data, as if it were new
-    MessageBurstPtr Take(std::shared_ptr<MessageStream> sender, Chunk&& data);
-
-    void Add(MessageBurst& burst);
-
-  private:
-    std::vector<MessageBurst*> m_bursts; //!< with a reference to each
-};
-
-/// Run an event at the path's last node after a delay, which is not negative.
-void ScheduleArrival(const MessagePath& path, Duration delay, ns3::EventImpl* event);
+using MessageBurstPtr = boost::intrusive_ptr<MessageBurst>;
 
 /// Send a packet without data. @param bytes at IP level @param arrived called if it arrives
 void SendPacket(const MessageWan& wan,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "model/transport/message/message-network.h"
 
-#include "model/simulator/clock.h"
+#include "model/simulator/timer.h"
 #include "model/transport/message/message-stream.h"
 
 #include <stdexcept>
@@ -54,17 +54,11 @@ class Attempt : public std::enable_shared_from_this<Attempt>
     {
     }
 
-    ~Attempt()
-    {
-        m_timer.Cancel();
-        m_serverTimer.Cancel();
-    }
-
     void Start()
     {
         if (m_path == nullptr)
         {
-            ns3::Simulator::ScheduleNow([self = shared_from_this()] { self->Finish(nullptr); });
+            RunAfter(Duration{0}, [self = shared_from_this()] { self->Finish(nullptr); });
             return;
         }
         m_client = std::make_shared<MessageStream>(m_context, *m_path, m_options);
@@ -80,9 +74,7 @@ class Attempt : public std::enable_shared_from_this<Attempt>
         ToServer(SYN_PACKET, &Attempt::SynArrived);
         const auto doubled = m_syns - std::min(m_syns, m_context->config.synLinearTimeouts);
         ++m_syns;
-        m_timer = ns3::Simulator::Schedule(
-            ToTime(m_context->config.initialRto * (std::int64_t{1} << doubled)),
-            [this] { Unanswered(); });
+        m_timer.Set(Now() + m_context->config.initialRto * (std::int64_t{1} << doubled));
     }
 
     void Unanswered()
@@ -122,9 +114,7 @@ class Attempt : public std::enable_shared_from_this<Attempt>
         m_synAckSent = Now();
         ToClient(SYN_PACKET, &Attempt::SynAckArrived);
         // Repeated until the client's acknowledgement comes.
-        m_serverTimer = ns3::Simulator::Schedule(
-            ToTime(m_context->config.initialRto * (std::int64_t{1} << m_synAcks++)),
-            [this] { AnswerUnacknowledged(); });
+        m_serverTimer.Set(Now() + m_context->config.initialRto * (std::int64_t{1} << m_synAcks++));
     }
 
     void AnswerUnacknowledged()
@@ -193,7 +183,7 @@ class Attempt : public std::enable_shared_from_this<Attempt>
     void ForgetIfOver()
     {
         const auto state = m_state.lock();
-        if (state && !m_connected && m_serverTimer.IsExpired())
+        if (state && !m_connected && !m_serverTimer.IsSet())
         {
             state->attempts.erase(shared_from_this());
         }
@@ -234,8 +224,8 @@ class Attempt : public std::enable_shared_from_this<Attempt>
     std::uint32_t m_synAcks = 0;
     bool m_established = false; //!< as the client sees it
     bool m_accepted = false;
-    ns3::EventId m_timer;
-    ns3::EventId m_serverTimer;
+    Timer m_timer{[this] { Unanswered(); }};
+    Timer m_serverTimer{[this] { AnswerUnacknowledged(); }};
 };
 
 } // namespace
@@ -283,8 +273,7 @@ MessageNetwork::Connect(ns3::Ptr<ns3::Node> from,
     const auto* path = m_state->context->wan.FindPath(from, to);
     auto attempt = std::make_shared<Attempt>(m_state, path, port, options, std::move(connected));
     m_state->attempts.insert(attempt);
-    ns3::Simulator::ScheduleWithContext(
-        from->GetId(), ns3::Time(), [attempt] { attempt->Start(); });
+    RunAfter(from->GetId(), Duration{0}, [attempt] { attempt->Start(); });
 }
 
 } // namespace etcdlab

@@ -172,7 +172,7 @@ MessageStream::DelayAcknowledgement(Duration now, MessageStream& sender)
     if (unsure)
     {
         // The acknowledgement may be lost. Then the sender's timer must run.
-        ns3::Simulator::Schedule(ToTime(m_context->config.delayedAck),
+        RunAfter(m_context->config.delayedAck,
                                  [self = shared_from_this(), from = sender.shared_from_this()] {
                                      self->SettleDelayed(Now(), *from);
                                  });

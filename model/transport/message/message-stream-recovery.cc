@@ -27,7 +27,7 @@ MessageStream::Lose(const MessageBurstPtr& burst, const MessageLink::Passage& pa
         }
         const auto piece = last == count ? burst : burst->TakeFront(last - place, m_segment);
         lost ? KeepLost(piece)
-             : ScheduleArrival(m_path, passage.arrival - now, ns3::PeekPointer(piece));
+             : ScheduleAt(m_path.target, passage.arrival - now, *piece);
         place = last;
     }
 }
@@ -238,7 +238,7 @@ MessageStream::TimedOut()
 void
 MessageStream::Repeat()
 {
-    const auto burst = m_context->spare.Take(shared_from_this(), Chunk());
+    const MessageBurstPtr burst = new MessageBurst(shared_from_this(), Chunk());
     burst->start = m_acknowledged;
     burst->end = m_acknowledged;
     burst->repetition = true;

@@ -266,7 +266,7 @@ MessageStream::Emit(Chunk&& chunk, bool fin)
 {
     const auto now = Now();
     const auto bytes = chunk.bytes;
-    const auto pointer = m_context->spare.Take(shared_from_this(), std::move(chunk));
+    const MessageBurstPtr pointer = new MessageBurst(shared_from_this(), std::move(chunk));
     MessageBurst& burst = *pointer;
     burst.start = m_next;
     burst.packets = std::max<std::uint32_t>(1, (bytes + m_segment - 1) / m_segment);
@@ -304,7 +304,7 @@ MessageStream::Forward(MessageBurst& burst)
     if (m_path.hops.empty())
     {
         ++burst.hop;
-        ScheduleArrival(m_path, Duration(0), &burst);
+        ScheduleAt(m_path.target, Duration(0), burst);
         return;
     }
     const auto& [link, direction] = m_path.hops[burst.hop++];
@@ -324,7 +324,7 @@ MessageStream::Forward(MessageBurst& burst)
         Travel(burst);
         return;
     }
-    ScheduleArrival(m_path, passage.arrival - now, &burst);
+    ScheduleAt(m_path.target, passage.arrival - now, burst);
 }
 
 void
@@ -389,9 +389,8 @@ MessageStream::Wake()
     }
 }
 
-/// Take note of the acknowledgements that have arrived.
 void
-MessageStream::Settle(Duration now)
+MessageStream::ReadAcknowledgements(Duration now)
 {
     if (m_acknowledged == m_next)
     {

@@ -6,8 +6,8 @@
 #include "model/transport/message/congestion-window.h"
 #include "model/transport/message/message-burst.h"
 #include "model/transport/tcp-timers.h"
+#include "model/base/ring.h"
 
-#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -32,7 +32,6 @@ struct MessageContext
 
     const MessageWan& wan;
     const TcpConfig config;
-    SpareBursts spare;
     std::optional<TimerWheel> wheel;
 };
 
@@ -73,18 +72,13 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     void Abort() override;
     std::uint64_t Queued() const override;
 
-    MessageContext& GetContext() const
-    {
-        return *m_context;
-    }
-
     /// How lines count what this end sends.
     void SetTraffic(TrafficClass traffic)
     {
         m_traffic = traffic;
     }
 
-    /// A burst that this end sent has reached the next node.
+    /// A burst that this end sent has reached the next node. This may end the life of the stream.
     void Travel(MessageBurst& burst);
 
   private:
@@ -118,7 +112,16 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     void Wake();
 
     // Being acknowledged.
-    void Settle(Duration now);
+    /// Take note of the acknowledgements that have arrived.
+    void Settle(Duration now)
+    {
+        if (m_acknowledged != m_next || !m_acknowledgements.empty())
+        {
+            ReadAcknowledgements(now);
+        }
+    }
+
+    void ReadAcknowledgements(Duration now);
     void Acknowledged(std::uint64_t upTo, Duration at)
     {
         if (upTo > m_acknowledged)
@@ -193,14 +196,14 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     std::unique_ptr<TcpKeepalive> m_keepalive;
     Duration m_lastHeard{0}; //!< when data, or the response to a probe, last arrived
 
-    std::deque<Chunk> m_queue; //!< not sent yet
+    Ring<Chunk> m_queue; //!< not sent yet
     std::uint64_t m_queued = 0;
     std::uint64_t m_next = 0;         //!< place in the stream of what is sent next
     std::uint64_t m_acknowledged = 0; //!< the sender knows that all before this has arrived
-    std::deque<Sent> m_sent;
+    Ring<Sent> m_sent;
     /// The sum over m_sent. Linux counts its window in segments, so a short one uses as much as a full one.
     std::uint64_t m_unused = 0;
-    std::deque<Acknowledgement> m_acknowledgements; //!< not looked at yet
+    Ring<Acknowledgement> m_acknowledgements; //!< not looked at yet
     CongestionWindow m_window;
     std::uint64_t m_largestWindow = 0; //!< bytes
     RetransmissionTimeout m_timeout;

@@ -57,12 +57,5 @@ TEST(ServiceIpRange, IsAsLongAsItsHighestAddress)
     EXPECT_EQ(range.Bytes(), 95U + 131'072U);
 }
 
-TEST(RequestLog, NamesOutliveTheTextsTheyWereMadeOf)
-{
-    const auto name = RequestLog::Name(std::string("a ") + "name");
-    EXPECT_EQ(name, "a name");
-    EXPECT_EQ(name.data(), RequestLog::Name("a name").data());
-}
-
 } // namespace
 } // namespace etcdlab::kube
