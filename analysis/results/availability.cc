@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/results/availability.h"
 
-#include "analysis/results/summary-visitor.h"
 #include "analysis/results/numbers/statistics.h"
+#include "analysis/results/summary-visitor.h"
 
 #include <algorithm>
 #include <map>

@@ -85,10 +85,11 @@ HasSettled(const RequestList& requests)
 std::optional<Duration>
 DatabaseFullAt(const std::vector<RequestRecord>& requests)
 {
+    const Symbol noSpace = ERROR_NO_SPACE;
     std::optional<Duration> first;
     for (const auto& request : requests)
     {
-        if (request.outcome == ERROR_NO_SPACE)
+        if (request.outcome == noSpace)
         {
             first = std::min(first.value_or(request.end), request.end);
         }

@@ -126,7 +126,8 @@ RequestsByPhase(const RunResult& result)
     for (auto& [phase, all] : byPhase)
     {
         auto& kinds = phases[std::string(phase)];
-        for (const auto& [kind, isOfKind] : {std::pair{PHASE_WRITES, &IsWrite}, {PHASE_READS, &IsRead}})
+        for (const auto& [kind, isOfKind] :
+             {std::pair{PHASE_WRITES, &IsWrite}, {PHASE_READS, &IsRead}})
         {
             RequestList own;
             std::ranges::copy_if(all, std::back_inserter(own), [isOfKind](const auto* request) {

@@ -225,13 +225,11 @@ ClientState::OfKubelet(const kube::ComponentClient& client)
     const auto* server = connection == nullptr ? nullptr : connection->GetServer();
     const auto& from = client.GetRoute().from;
     const auto& servers = m_world.GetKubernetes()->ApiServers();
-    bool hasPath = !from;
     for (std::size_t i = 0; i < servers.size(); ++i)
     {
-        const auto& to = *servers[i]->Setup().node;
-        hasPath = hasPath || m_connections.HasPath(*from, to);
         if (servers[i].get() == server)
         {
+            const auto& to = *servers[i]->Setup().node;
             auto reach = m_apiServers.at(m_names[i]);
             reach.reason = reach.reason == OutageReason::NOT_RUNNING ? OutageReason::DEAD_ENDPOINT
                                                                      : reach.reason;
@@ -240,6 +238,9 @@ ClientState::OfKubelet(const kube::ComponentClient& client)
                           reach);
         }
     }
+    const bool hasPath = !from || std::ranges::any_of(servers, [&](const auto& each) {
+        return m_connections.HasPath(*from, *each->Setup().node);
+    });
     return {0, hasPath ? OutageReason::DEAD_ENDPOINT : OutageReason::CUT_OFF};
 }
 

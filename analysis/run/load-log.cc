@@ -28,17 +28,18 @@ LoadLog::LoadLog(World& world, const TimelineObserver& timelines)
       m_deadline(world.GetScenario().deadline.value_or(DEFAULT_DEADLINE))
 {
     const auto names = world.GetScenario().ClientNodes();
-    world.OnRequestBegun([this, nodes = std::vector<Symbol>(names.begin(), names.end())](const auto& record) {
-        if (m_isOpen)
-        {
-            const auto own = std::ranges::find(nodes, record.client) - nodes.begin();
-            const auto sender = record.movedFrom < 0 ? own : record.movedFrom;
-            m_waiting[record.call] = m_requests.size();
-            m_requests.push_back({.time = {Now(), Duration::max()},
-                                  .sender = static_cast<std::uint32_t>(sender),
-                                  .metOutage = IsCutOff(record.client, Now())});
-        }
-    });
+    world.OnRequestBegun(
+        [this, nodes = std::vector<Symbol>(names.begin(), names.end())](const auto& record) {
+            if (m_isOpen)
+            {
+                const auto own = std::ranges::find(nodes, record.client) - nodes.begin();
+                const auto sender = record.movedFrom < 0 ? own : record.movedFrom;
+                m_waiting[record.call] = m_requests.size();
+                m_requests.push_back({.time = {Now(), Duration::max()},
+                                      .sender = static_cast<std::uint32_t>(sender),
+                                      .metOutage = IsCutOff(record.client, Now())});
+            }
+        });
     world.OnRequestEnded(
         [this](auto, const auto& record, const auto&, const auto*) { TakeEnd(record); });
 }

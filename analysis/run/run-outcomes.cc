@@ -4,6 +4,8 @@
 #include "analysis/check/history.h"
 #include "model/etcd/kv-messages.h"
 
+#include <boost/sort/pdqsort/pdqsort.hpp>
+
 #include <algorithm>
 #include <utility>
 #include <variant>
@@ -44,10 +46,29 @@ RunOutcomes::Finish(const std::vector<RequestRecord>& requests) const
 void
 NumberRequests(std::vector<RequestRecord>& requests)
 {
-    std::ranges::stable_sort(requests, {}, &RequestRecord::start);
-    for (std::size_t i = 0; i < requests.size(); ++i)
+    // Records are expensive to move, so their places are sorted first.
+    std::vector<std::pair<Duration, std::size_t>> order;
+    order.reserve(requests.size());
+    for (const auto& record : requests)
     {
-        requests[i].number = i + 1;
+        order.emplace_back(record.start, order.size());
+    }
+    boost::sort::pdqsort(order.begin(), order.end());
+    for (std::size_t first = 0; first < order.size(); ++first)
+    {
+        if (order[first].second != first) // A cycle of the permutation moves each record once.
+        {
+            auto displaced = std::move(requests[first]);
+            auto place = first;
+            while (order[place].second != first)
+            {
+                requests[place] = std::move(requests[order[place].second]);
+                place = std::exchange(order[place].second, place);
+            }
+            requests[place] = std::move(displaced);
+            order[place].second = place;
+        }
+        requests[first].number = first + 1;
     }
 }
 

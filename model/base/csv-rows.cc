@@ -29,21 +29,14 @@ CsvRows::CsvRows(std::string header)
 {
 }
 
-void
-CsvRows::Separate()
-{
-    if (std::exchange(m_inRow, true))
-    {
-        m_text += ',';
-    }
-}
-
 CsvRows&
 CsvRows::Add(std::string_view text)
 {
     Separate();
     // find_first_of would call memchr for each character.
-    const auto isSpecial = [](char c) { return c <= ',' && (c == ',' || c == '"' || c == '\r' || c == '\n'); };
+    const auto isSpecial = [](char c) {
+        return c <= ',' && (c == ',' || c == '"' || c == '\r' || c == '\n');
+    };
     if (std::none_of(text.begin(), text.end(), isSpecial))
     {
         m_text += text;
@@ -88,11 +81,15 @@ CsvRows::AddSeconds(Duration duration)
 void
 CsvRows::AddMillionths(bool negative, std::uint64_t millionths)
 {
-    char digits[32] = "-";
+    char digits[32];
+    digits[0] = '-';
     char* end = std::to_chars(digits + 1, digits + sizeof digits, millionths / 1'000'000).ptr;
     // A seventh digit keeps the fraction's leading zeros, and then makes room for the point.
     char* const point = end;
-    end = std::to_chars(end, digits + sizeof digits, static_cast<std::uint32_t>(1'000'000 + millionths % 1'000'000)).ptr;
+    end = std::to_chars(end,
+                        digits + sizeof digits,
+                        static_cast<std::uint32_t>(1'000'000 + millionths % 1'000'000))
+              .ptr;
     *point = '.';
     m_text += std::string_view(digits + (negative ? 0 : 1), end);
 }

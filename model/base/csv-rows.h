@@ -28,7 +28,8 @@ class CsvRows
     {
         Separate();
         char digits[20];
-        m_text += std::string_view(digits, std::to_chars(digits, digits + sizeof digits, number).ptr);
+        m_text +=
+            std::string_view(digits, std::to_chars(digits, digits + sizeof digits, number).ptr);
         return *this;
     }
 
@@ -45,7 +46,15 @@ class CsvRows
     std::string Take();
 
   private:
-    void Separate();
+    void Separate()
+    {
+        if (m_inRow)
+        {
+            m_text += ',';
+        }
+        m_inRow = true;
+    }
+
     void AddMillionths(bool negative, std::uint64_t millionths);
 
     std::string m_text;

@@ -8,12 +8,12 @@
 #include "model/client/watch-news.h"
 #include "model/etcd/kv-messages.h"
 #include "model/simulator/random-stream.h"
+#include "model/simulator/timer.h"
 #include "model/transport/grpc/grpc-channel.h"
 #include "model/workload/arrivals.h"
 #include "model/workload/request-record.h"
 #include "model/workload/workload-config.h"
 #include "model/workload/workload.h"
-#include "model/simulator/timer.h"
 
 #include <ns3/log.h>
 #include <ns3/traced-callback.h>

@@ -228,7 +228,11 @@ InvariantChecker::OnAppend(NodeId node, const Entry& entry, Term previousTerm)
     Sighting& known = SightingOf(entry.index, entry.term);
     if (known.term == 0)
     {
-        known = {entry.payload.get(), static_cast<ShortTerm>(entry.term), static_cast<ShortTerm>(previousTerm), entry.bytes, PositionOf(node)};
+        known = {entry.payload.get(),
+                 static_cast<ShortTerm>(entry.term),
+                 static_cast<ShortTerm>(previousTerm),
+                 entry.bytes,
+                 PositionOf(node)};
         return;
     }
     if (known.payload != entry.payload.get() || known.bytes != entry.bytes)

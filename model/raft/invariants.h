@@ -107,7 +107,8 @@ class InvariantChecker : public Observer
     struct Place
     {
         Sighting entry; //!< the first entry seen here; entries of other terms are in m_others
-        ShortTerm committed = 0; //!< term of the entry here, if a commit index has been here; else 0
+        ShortTerm committed =
+            0; //!< term of the entry here, if a commit index has been here; else 0
         ShortTerm applied = 0;
         Position committedBy = 0;
         Position appliedBy = 0;

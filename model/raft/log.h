@@ -2,9 +2,9 @@
 // A member's log, and how far it is stored, committed and applied.
 #pragma once
 
+#include "model/base/ring.h"
 #include "model/raft/observer.h"
 #include "model/raft/types.h"
-#include "model/base/ring.h"
 
 #include <algorithm>
 #include <optional>

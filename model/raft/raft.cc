@@ -177,7 +177,8 @@ Raft::Send(Message&& message)
     }
     if (m_outbox.capacity() == 0)
     {
-        m_outbox.reserve(2 * m_members.size()); // an entry and a commit index for each of the others
+        m_outbox.reserve(2 *
+                         m_members.size()); // an entry and a commit index for each of the others
     }
     m_outbox.push_back(std::move(message));
 }

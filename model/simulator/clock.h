@@ -58,7 +58,8 @@ inline void
 ScheduleAt(std::uint32_t node, Duration delay, ModelEvent& event)
 {
     auto* loop = EventLoop::Installed();
-    loop != nullptr ? loop->Add(node, delay, event) : other_simulator::ScheduleAt(node, delay, event);
+    loop != nullptr ? loop->Add(node, delay, event)
+                    : other_simulator::ScheduleAt(node, delay, event);
 }
 
 /// Run a function at a node in an event of its own, after a delay that is not negative. Unlike

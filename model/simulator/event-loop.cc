@@ -5,7 +5,7 @@
 #include <ns3/simulator.h>
 
 #include <algorithm>
-#include <functional>
+#include <bit>
 #include <utility>
 
 namespace etcdlab
@@ -42,12 +42,13 @@ EventLoop::~EventLoop()
 void
 EventLoop::DoDispose()
 {
-    m_stopped = false;
-    while (!IsFinished())
+    const auto end = m_now;
+    while (m_usedBuckets != 0)
     {
         const auto left = TakeNext();
         left.ofModel != nullptr ? intrusive_ptr_release(left.ofModel) : left.ofNs3->Unref();
     }
+    m_now = end;
     SimulatorImpl::DoDispose();
 }
 
@@ -65,7 +66,7 @@ EventLoop::Destroy()
 bool
 EventLoop::IsFinished() const
 {
-    return (m_lastSoon == m_soon.data() && m_later.empty()) || m_stopped;
+    return m_usedBuckets == 0 || m_stopped;
 }
 
 void
@@ -80,49 +81,53 @@ EventLoop::Stop(const ns3::Time& delay)
     return static_cast<Stopping>(Schedule(delay, ns3::MakeEvent([this] { m_stopped = true; })));
 }
 
-/// The event has the highest number, so it comes after all others of its time.
-void
-EventLoop::Insert(std::int64_t time, std::uint32_t context, ModelEvent* ofModel, ns3::EventImpl* ofNs3)
+inline void
+EventLoop::Place(const Entry& entry)
 {
-    if (time >= m_laterFrom)
-    {
-        Postpone({time, m_next++, context, ofModel, ofNs3});
-        return;
-    }
-    auto* place = ++m_lastSoon;
-    for (; place[-1].time <= time; --place)
-    {
-        *place = place[-1];
-    }
-    *place = {time, m_next++, context, ofModel, ofNs3};
-    if (m_lastSoon == &m_soon.back())
-    {
-        const auto latest = m_soon[1];
-        std::copy(m_soon.begin() + 2, m_soon.end(), m_soon.begin() + 1);
-        --m_lastSoon;
-        Postpone(latest);
-    }
+    const auto bucket = std::bit_width(static_cast<std::uint64_t>(entry.time ^ m_now));
+    m_usedBuckets |= std::uint64_t{1} << bucket;
+    m_buckets[bucket].push_back(entry);
 }
 
 void
-EventLoop::Postpone(const Entry& entry)
+EventLoop::Insert(std::int64_t time,
+                  std::uint32_t context,
+                  ModelEvent* ofModel,
+                  ns3::EventImpl* ofNs3)
 {
-    m_later.push_back(entry);
-    std::push_heap(m_later.begin(), m_later.end(), std::greater<>());
-    m_laterFrom = m_later.front().time;
+    Place({std::max(time, m_now), m_next++, context, ofModel, ofNs3});
 }
 
+/// Advances m_now to the event's time.
 inline EventLoop::Entry
 EventLoop::TakeNext()
 {
-    if (m_lastSoon != m_soon.data())
+    if (const auto lowest = std::countr_zero(m_usedBuckets); lowest > 0)
     {
-        return *m_lastSoon--;
+        auto& bucket = m_buckets[lowest];
+        m_usedBuckets ^= std::uint64_t{1} << lowest;
+        if (bucket.size() == 1)
+        {
+            const auto only = bucket.front();
+            bucket.clear();
+            m_now = only.time;
+            return only;
+        }
+        m_now = std::ranges::min(bucket, {}, &Entry::time).time;
+        for (const auto& entry : bucket) // All of them move to lower buckets, which are empty.
+        {
+            Place(entry);
+        }
+        bucket.clear();
     }
-    std::pop_heap(m_later.begin(), m_later.end(), std::greater<>());
-    const auto next = m_later.back();
-    m_later.pop_back();
-    m_laterFrom = m_later.empty() ? NEVER : m_later.front().time;
+    auto& due = m_buckets.front();
+    const auto next = due[m_takenNow++];
+    if (m_takenNow == due.size())
+    {
+        due.clear();
+        m_takenNow = 0;
+        m_usedBuckets ^= 1;
+    }
     return next;
 }
 
@@ -196,7 +201,6 @@ EventLoop::Run()
     while (!IsFinished())
     {
         const auto next = TakeNext();
-        m_now = next.time;
         m_context = next.context;
         m_current = next.number;
         ++m_count;
@@ -226,7 +230,7 @@ EventLoop::GetDelayLeft(const ns3::EventId& id) const
 ns3::Time
 EventLoop::GetMaximumSimulationTime() const
 {
-    return ns3::Time(NEVER);
+    return ns3::Time(std::numeric_limits<std::int64_t>::max());
 }
 
 void

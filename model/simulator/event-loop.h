@@ -33,6 +33,9 @@ using ModelEventPtr = boost::intrusive_ptr<ModelEvent>;
  * Runs the same events in the same order as ns3::DefaultSimulatorImpl, in less than half of its
  * instructions: by time, then as they were scheduled.
  *
+ * The queue is a radix heap (Ahuja et al. 1990, "Faster algorithms for the shortest path problem"). It
+ * suits a simulation, in which time only advances, and most events are due soon.
+ *
  * Events come from one thread. A scheduler set by ns3::Simulator::SetScheduler has no effect.
  */
 class EventLoop final : public ns3::SimulatorImpl
@@ -106,32 +109,26 @@ class EventLoop final : public ns3::SimulatorImpl
         std::uint32_t context;
         ModelEvent* ofModel; //!< The entry holds a reference to this one or to the next.
         ns3::EventImpl* ofNs3;
-
-        bool operator>(const Entry& other) const
-        {
-            return time != other.time ? time > other.time : number > other.number;
-        }
     };
-
-    static constexpr std::int64_t NEVER = std::numeric_limits<std::int64_t>::max();
-    /// So many events are kept in order. Moving that few is faster than a heap.
-    static constexpr std::size_t MOST_SOON = 24;
 
     // ns-3 gives these meanings to the first numbers (ns3::EventId::UID).
     static constexpr std::uint32_t DESTROY = 2;
     static constexpr std::uint32_t FIRST = 4;
 
-    void Insert(std::int64_t time, std::uint32_t context, ModelEvent* ofModel, ns3::EventImpl* ofNs3);
-    void Postpone(const Entry& entry);
+    void Insert(std::int64_t time,
+                std::uint32_t context,
+                ModelEvent* ofModel,
+                ns3::EventImpl* ofNs3);
+    void Place(const Entry& entry);
     Entry TakeNext();
 
     static inline EventLoop* s_installed = nullptr;
 
-    /// The earliest events. The next one is at m_lastSoon, and the first entry only ends searches.
-    std::array<Entry, 1 + MOST_SOON> m_soon{{{NEVER, 0, 0, nullptr, nullptr}}};
-    Entry* m_lastSoon = m_soon.data();
-    std::vector<Entry> m_later;       //!< A heap of those that come after them.
-    std::int64_t m_laterFrom = NEVER; //!< The time of its first event.
+    /// Bucket i has the events whose time first differs from m_now in bit i, counted from 1, in the order
+    /// in which they were scheduled. Bucket 0 has those of m_now.
+    std::array<std::vector<Entry>, 64> m_buckets;
+    std::uint64_t m_usedBuckets = 0; //!< Bit i is set unless bucket i is empty.
+    std::size_t m_takenNow = 0;      //!< The events of bucket 0 that have been taken.
     std::vector<ns3::EventId> m_atEnd;
     std::int64_t m_now = 0;
     std::uint32_t m_current = 0; //!< number of the event that runs

@@ -2,8 +2,8 @@
 // Measures one direction of a line over time.
 #pragma once
 
-#include "model/transport/line-config.h"
 #include "model/base/ring.h"
+#include "model/transport/line-config.h"
 
 #include <algorithm>
 #include <array>

@@ -2,8 +2,8 @@
 // The record of a client's request.
 #pragma once
 
-#include "model/base/units.h"
 #include "model/base/symbol.h"
+#include "model/base/units.h"
 
 #include <cstdint>
 #include <string>
@@ -24,12 +24,12 @@ struct RequestRecord
     std::uint64_t number = 0; //!< counts the requests of a run from 1, in the order of their starts
     Duration start{0};        //!< when the client called; simulated time
     Duration end{0};          //!< when the answer arrived or the call failed
-    Symbol operation;    //!< "put", "linearizable_range", … as in workload settings
-    Symbol client;       //!< the client's node
-    Symbol member;       //!< that answered, or that it was last sent to; empty: none
+    Symbol operation;         //!< "put", "linearizable_range", … as in workload settings
+    Symbol client;            //!< the client's node
+    Symbol member;            //!< that answered, or that it was last sent to; empty: none
     std::uint32_t requestBytes = 0;  //!< protobuf message, without gRPC and HTTP/2
     std::uint32_t responseBytes = 0; //!< likewise; 0 if there was no answer
-    Symbol outcome = OUTCOME_OK;      //!< "ok", or the error's name
+    Symbol outcome = OUTCOME_OK;     //!< "ok", or the error's name
     bool warmup = false;             //!< not in the statistics
     /// It follows the measured requests while the run settles. Only totals of these are kept.
     bool isFurther = false;

@@ -132,7 +132,7 @@ TEST(Balancers, AfterAMoveOneAnswerEndsTheDetourIfAnswersNameTheLeader)
     std::string members;
     for (const auto& put : puts)
     {
-        members += put.member.back();
+        members += put.member.Text().back();
     }
     EXPECT_EQ(members, std::string(12, '1') + "2" + std::string(7, '3'));
 }

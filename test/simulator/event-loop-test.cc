@@ -49,6 +49,12 @@ class Chaos
         for (auto more = m_random() % 4; more > 0 && m_made < 5000; --more)
         {
             const auto delay = ns3::NanoSeconds(m_random() % 8 == 0 ? 0 : m_random() % 100);
+            if (m_random() % 4 == 0) // an event of the model, sometimes hours later
+            {
+                RunAfter(ToDuration(delay) * (m_random() % 8 == 0 ? 1LL << m_random() % 40 : 1),
+                         [this, number = m_made++] { Event(number); });
+                continue;
+            }
             if (m_random() % 3 == 0)
             {
                 ns3::Simulator::ScheduleWithContext(
@@ -115,8 +121,9 @@ TEST(EventLoop, ForgetsWhatIsLeftAtTheEnd)
     for (int i = 0; i < 100; ++i)
     {
         ns3::Simulator::Schedule(ns3::NanoSeconds(i), [watched] {});
+        RunAfter(Duration(i), [watched] {});
     }
-    EXPECT_EQ(watched.use_count(), 101);
+    EXPECT_EQ(watched.use_count(), 201);
     ns3::Simulator::Destroy();
     EXPECT_EQ(watched.use_count(), 1);
 }

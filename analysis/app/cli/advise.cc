@@ -165,6 +165,7 @@ AdviseOnClusters(AdviseCommandOptions& options)
     CheckOutputs(files);
     PrintEstimate(advice, options);
     options.comparesClients = options.details || options.question.all;
+    options.question.showsRunnersUp = options.details;
     SimulateAdvice(advice, options, study::Ns3Simulator());
     PrintThenWrite([&] { PrintAdvice(advice, options, matrix); },
                    [&] { SaveChoices(advice, options); });

@@ -154,7 +154,8 @@ std::string
 RequestName(const RequestRecord& request)
 {
     return request.operation.Text() + " number " + std::to_string(request.number) + " from " +
-           request.client.Text() + (request.member.empty() ? "" : " through " + request.member.Text());
+           request.client.Text() +
+           (request.member.empty() ? "" : " through " + request.member.Text());
 }
 
 Ladder

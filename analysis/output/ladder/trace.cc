@@ -144,10 +144,16 @@ TraceJson(const std::vector<std::string>& nodes,
     }
     for (const auto& [node, one] : work)
     {
-        trace.OnThread(node, FIRST_CORE_THREAD + one.core, std::string(one.what), "cpu", one.begin, one.end);
+        trace.OnThread(
+            node, FIRST_CORE_THREAD + one.core, std::string(one.what), "cpu", one.begin, one.end);
         if (one.begin > one.asked)
         {
-            trace.Span(node, std::string(one.what), "queue", one.asked, one.begin, {{"etcdlab.core", one.core}});
+            trace.Span(node,
+                       std::string(one.what),
+                       "queue",
+                       one.asked,
+                       one.begin,
+                       {{"etcdlab.core", one.core}});
         }
     }
     return trace.Finish();

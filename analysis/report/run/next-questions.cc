@@ -90,12 +90,12 @@ class QuestionBuilder
             return {};
         }
         const auto noun = study::SubjectOf({*slowest}).Noun();
-        Headline told{failed
-                          ? fmt::format("Why did a {} fail after {}?", noun, SpokenTime(took))
-                          : fmt::format("Why did the slowest {} take {}?", noun, SpokenTime(took)),
-                      fmt::format("It was sent {}at {}.",
-                                  slowest->member.empty() ? "" : "to " + slowest->member.Text() + " ",
-                                  OnTheClock(slowest->start))};
+        Headline told{
+            failed ? fmt::format("Why did a {} fail after {}?", noun, SpokenTime(took))
+                   : fmt::format("Why did the slowest {} take {}?", noun, SpokenTime(took)),
+            fmt::format("It was sent {}at {}.",
+                        slowest->member.empty() ? "" : "to " + slowest->member.Text() + " ",
+                        OnTheClock(slowest->start))};
         told.Add(Circumstances(*slowest));
         told.Add(!failed ? ""
                  : slowest->outcome.Text().starts_with("etcdserver: request timed out")

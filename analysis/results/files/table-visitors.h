@@ -8,9 +8,9 @@
 #include "analysis/results/result-key.h"
 #include "model/base/csv-rows.h"
 #include "model/base/file.h"
+#include "model/base/symbol.h"
 #include "model/base/table-numbers.h"
 #include "model/base/table.h"
-#include "model/base/symbol.h"
 
 #include <charconv>
 #include <cmath>

@@ -414,7 +414,7 @@ class Analysis
     bool m_open;                        //!< Whether the workload has a rate.
     bool m_random = true;               //!< Whether requests through the same member can differ.
     std::vector<RequestList> m_clients; //!< The measured requests of each.
-    std::set<Symbol> m_operations; //!< That succeeded.
+    std::set<Symbol> m_operations;      //!< That succeeded.
     Duration m_allActive =
         Duration::max(); //!< When the first client of a closed loop made its last request.
     SteadyState m_state;

@@ -17,9 +17,10 @@ namespace etcdlab
 void
 SortSamples(std::vector<Duration>& samples)
 {
-    boost::sort::spreadsort::integer_sort(samples.begin(), samples.end(), [](Duration sample, unsigned bits) {
-        return sample.count() >> bits;
-    });
+    boost::sort::spreadsort::integer_sort(
+        samples.begin(), samples.end(), [](Duration sample, unsigned bits) {
+            return sample.count() >> bits;
+        });
 }
 
 void

@@ -297,8 +297,8 @@ AddOutcomeWarnings(const Scenario& scenario,
     const auto hungInWarmUp = [](const RequestRecord& request) {
         return request.warmup && request.outcome == NEVER_COMPLETED;
     };
-    if (const auto stuck = std::ranges::count(
-            result.requests, Symbol(NEVER_COMPLETED), &RequestRecord::outcome);
+    if (const auto stuck =
+            std::ranges::count(result.requests, Symbol(NEVER_COMPLETED), &RequestRecord::outcome);
         stuck > 0)
     {
         warnings.push_back(

@@ -149,17 +149,18 @@ NextSteps(std::vector<Choice> choices, const AdviceQuestion& question)
     {
         const auto& choice = choices[rank];
         const bool failed = !choice.failure.empty();
-        const bool whole = question.all || rank < BEST_FEW || Contains(question.also, choice.name);
+        const bool isAskedFor = rank == 0 || question.all || Contains(question.also, choice.name);
+        const bool whole = isAskedFor || rank < BEST_FEW;
+        const bool showsLosses = isAskedFor || (whole && question.showsRunnersUp);
         if (!choice.simulated && (whole || failed || IsNear(choice, choices.front())))
         {
             leaders.push_back({choice.alternative, AdviceStep::Part::LEADERS});
         }
-        else if (whole && !failed && !choice.HasPauses())
+        else if (showsLosses && !failed && !choice.HasPauses())
         {
             losses.push_back({choice.alternative, AdviceStep::Part::LOSSES});
         }
-        else if ((rank == 0 || question.all || Contains(question.also, choice.name)) && !failed &&
-                 !choice.triedKubernetes)
+        else if (isAskedFor && !failed && !choice.triedKubernetes)
         {
             losses.push_back({choice.alternative, AdviceStep::Part::KUBERNETES});
         }

@@ -219,7 +219,6 @@ class EtcdMember : public Application
         return m_life.Lasts();
     }
 
-
     /// Whether its process has been started again, and is still reading its WAL.
     bool IsStarting() const
     {

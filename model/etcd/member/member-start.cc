@@ -175,8 +175,9 @@ EtcdMember::StartCpu()
     m_peerStages = std::make_unique<PeerStages>(
         m_config,
         *m_cpu,
-        PeerStages::Handlers{.step = [this](const auto& message) { Take(message); },
-                             .write = [this](auto& queue, auto count) { m_peers->SendFirst(queue, count); }});
+        PeerStages::Handlers{
+            .step = [this](const auto& message) { Take(message); },
+            .write = [this](auto& queue, auto count) { m_peers->SendFirst(queue, count); }});
 }
 
 RaftNode::Handlers

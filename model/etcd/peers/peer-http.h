@@ -4,8 +4,8 @@
 #pragma once
 
 #include "model/base/units.h"
-#include "model/transport/byte-stream.h"
 #include "model/simulator/timer.h"
+#include "model/transport/byte-stream.h"
 
 #include <ns3/node.h>
 
@@ -103,7 +103,7 @@ class PeerHttpClient
         std::uint64_t bytes;
         MessagePtr body;
         Done done;
-        ByteStreamPtr stream; //!< nullptr while connecting
+        ByteStreamPtr stream;           //!< nullptr while connecting
         std::unique_ptr<Timer> timeout; //!< first of the connection, then of the answer
     };
 

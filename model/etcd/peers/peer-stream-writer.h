@@ -2,10 +2,10 @@
 // The sending side of one stream between members (etcd 3.4.23 rafthttp/stream.go: streamWriter).
 #pragma once
 
+#include "model/base/ring.h"
 #include "model/etcd/wire/raft-wire.h"
 #include "model/raft/types.h"
 #include "model/transport/byte-stream.h"
-#include "model/base/ring.h"
 
 #include <cstddef>
 #include <cstdint>
@@ -81,7 +81,7 @@ class PeerStreamWriter
     RaftCoding m_coding;
     ByteStreamPtr m_stream; //!< nullptr while the peer has not dialled
     PeerStreamEncoder m_encoder;
-    std::shared_ptr<RaftBatch> m_batch;            //!< being filled
+    std::shared_ptr<RaftBatch> m_batch;      //!< being filled
     Ring<std::shared_ptr<RaftBatch>> m_sent; //!< to be used again when they have been read
     std::uint64_t m_batchBytes = 0;
 

@@ -3,15 +3,15 @@
 #pragma once
 
 #include "model/base/lifetime.h"
+#include "model/base/ring.h"
 #include "model/etcd/peers/peer-pipeline.h"
 #include "model/etcd/peers/peer-port.h"
 #include "model/etcd/peers/peer-stream-writer.h"
 #include "model/etcd/wire/raft-wire.h"
 #include "model/etcd/wire/wire-size.h"
 #include "model/raft/types.h"
-#include "model/transport/byte-stream.h"
-#include "model/base/ring.h"
 #include "model/simulator/timer.h"
+#include "model/transport/byte-stream.h"
 
 #include <ns3/node.h>
 

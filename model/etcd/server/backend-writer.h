@@ -100,11 +100,11 @@ class BackendWriter
     Duration m_due{0}; //!< when the timer fires; in the past if nothing was pending then
     Duration m_begin{0};
     bool m_locked = false;
-    std::optional<Duration> m_rewrite;         //!< a defragmentation that waits for a commit
-    Timer m_timer{[this] { Commit(); }};       //!< runs only while something is pending
+    std::optional<Duration> m_rewrite;              //!< a defragmentation that waits for a commit
+    Timer m_timer{[this] { Commit(); }};            //!< runs only while something is pending
     Timer m_writing{[this] { (this->*m_next)(); }}; //!< the end of the present write
-    void (BackendWriter::*m_next)() = nullptr; //!< what follows the present write
-    std::optional<Duration> m_remaining;       //!< time left of the write, while the disk is stuck
+    void (BackendWriter::*m_next)() = nullptr;      //!< what follows the present write
+    std::optional<Duration> m_remaining; //!< time left of the write, while the disk is stuck
 };
 
 } // namespace etcdlab

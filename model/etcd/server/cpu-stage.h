@@ -3,8 +3,8 @@
 #pragma once
 
 #include "model/base/cpu.h"
-#include "model/simulator/timer.h"
 #include "model/base/ring.h"
+#include "model/simulator/timer.h"
 
 #include <functional>
 #include <optional>

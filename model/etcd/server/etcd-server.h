@@ -5,6 +5,7 @@
 
 #include "model/base/cpu.h"
 #include "model/base/lifetime.h"
+#include "model/base/ring.h"
 #include "model/etcd/cpu/cpu-costs.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/metrics/server-counters.h"
@@ -22,7 +23,6 @@
 #include "model/etcd/store/watchable-store.h"
 #include "model/etcd/wire/wire-size.h"
 #include "model/transport/grpc/grpc-connection.h"
-#include "model/base/ring.h"
 
 #include <algorithm>
 #include <deque>

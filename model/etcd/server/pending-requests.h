@@ -2,10 +2,10 @@
 // Requests that wait for their answer or time out (etcd 3.4.23 pkg/wait).
 #pragma once
 
+#include "model/base/ring.h"
 #include "model/etcd/member-config.h"
 #include "model/etcd/server-result.h"
 #include "model/simulator/timer.h"
-#include "model/base/ring.h"
 
 #include <cstdint>
 #include <functional>
@@ -60,7 +60,7 @@ class PendingRequests
     const MemberConfig& m_config;
     TimedOut m_timedOut;
     std::unordered_map<std::uint64_t, Done> m_waiters; //!< looked up, never iterated
-    Ring<Deadline> m_deadlines;                  //!< ascending: all timeouts are equal
+    Ring<Deadline> m_deadlines;                        //!< ascending: all timeouts are equal
     Timer m_timeout{[this] { CheckTimeouts(); }};
 };
 

@@ -123,7 +123,7 @@ class RaftNode
     std::vector<raft::Message> m_awaitingLeader; //!< forwarded proposals that wait for a leader
     std::vector<raft::Message> m_messages;       //!< of SendOnlyMessages
     raft::Ready m_ready;                         //!< being written
-    Timer m_writing{[this] { Written(); }}; //!< the end of the write in progress
+    Timer m_writing{[this] { Written(); }};      //!< the end of the write in progress
     std::optional<Duration> m_remaining; //!< time left of the write, while the disk is stuck
     std::optional<Duration> m_coreAt;    //!< When the loop can take the next Ready.
     Timer m_waking{[this] { Work(); }};

@@ -240,7 +240,9 @@ ClientService::Answer(const ServerResult& result, const GrpcServer::Responder& r
                                     bytes,
                                     connection && connection->UsesTls());
     RunAt(m_cpu.Run(Now(), work, "range"),
-          m_life.Guard([respond, response = std::move(response)]() mutable { respond(std::move(response)); }));
+          m_life.Guard([respond, response = std::move(response)]() mutable {
+              respond(std::move(response));
+          }));
 }
 
 void

@@ -50,7 +50,8 @@ WatchableStore::Watch(WatchBuffer& buffer, std::string key, std::string rangeEnd
     const auto present = m_store.CurrentRevision();
     Watcher watcher;
     watcher.buffer = &buffer;
-    watcher.id = buffer.m_nextWatch++;
+    watcher.id = std::ssize(buffer.m_watchers);
+    buffer.m_watchers.push_back(m_nextKey);
     watcher.key = std::move(key);
     watcher.rangeEnd = std::move(rangeEnd);
     watcher.start = watcher.next = start == 0 ? present + 1 : start;
@@ -63,9 +64,9 @@ WatchableStore::Watch(WatchBuffer& buffer, std::string key, std::string rangeEnd
 WatchableStore::Watchers::iterator
 WatchableStore::Find(const WatchBuffer& buffer, WatchId watch)
 {
-    return std::find_if(m_watchers.begin(), m_watchers.end(), [&](const auto& entry) {
-        return entry.second.buffer == &buffer && entry.second.id == watch;
-    });
+    const bool isKnown = watch >= 0 && watch < std::ssize(buffer.m_watchers);
+    return isKnown ? m_watchers.find(buffer.m_watchers[static_cast<std::size_t>(watch)])
+                   : m_watchers.end();
 }
 
 bool
@@ -86,16 +87,12 @@ WatchableStore::Cancel(WatchBuffer& buffer, WatchId watch)
 void
 WatchableStore::CancelAll(WatchBuffer& buffer)
 {
-    for (auto it = m_watchers.begin(); it != m_watchers.end();)
+    for (const auto number : buffer.m_watchers)
     {
-        if (it->second.buffer == &buffer)
+        if (const auto found = m_watchers.find(number); found != m_watchers.end())
         {
-            SetState(it->second, State::SYNCED);
-            it = m_watchers.erase(it);
-        }
-        else
-        {
-            ++it;
+            SetState(found->second, State::SYNCED);
+            m_watchers.erase(found);
         }
     }
     m_index.clear();
@@ -196,12 +193,14 @@ WatchableStore::ProgressOfAll(WatchBuffer& buffer)
 {
     const auto present = m_store.CurrentRevision();
     std::size_t watchers = 0;
-    for (const auto& [number, watcher] : m_watchers)
+    for (const auto number : buffer.m_watchers)
     {
-        if (watcher.buffer != &buffer)
+        const auto found = m_watchers.find(number);
+        if (found == m_watchers.end())
         {
             continue;
         }
+        const auto& watcher = found->second;
         if (watcher.state != State::SYNCED || watcher.start > present)
         {
             return;

@@ -75,7 +75,8 @@ class WatchBuffer
 
     std::deque<WatchNotification> m_queue;
     std::function<void()> m_filled;
-    WatchId m_nextWatch = 0;
+    std::vector<std::uint64_t>
+        m_watchers; //!< By WatchId: the number under which the store has or had it.
 };
 
 /**
@@ -190,7 +191,8 @@ class WatchableStore
     struct IndexEntry
     {
         const Watchers::value_type* watcher;
-        std::string_view lastEnd; //!< The highest key or end of a range, of it and of those before it.
+        std::string_view
+            lastEnd; //!< The highest key or end of a range, of it and of those before it.
 
         const std::string& Key() const
         {
@@ -208,7 +210,7 @@ class WatchableStore
     std::vector<KeyValue> TakeBatch(Watcher& watcher) const;
 
     const KvStore& m_store;
-    Watchers m_watchers; //!< by order of creation
+    Watchers m_watchers;             //!< by order of creation
     std::vector<IndexEntry> m_index; //!< By key. Emptied when m_watchers changes.
     std::uint64_t m_nextKey = 0;
     std::uint64_t m_syncFrom = 0; //!< where the next pass over the unsynced ones begins

@@ -223,7 +223,7 @@ EtcdClient::Ended(Pending& pending, const RpcResult& result)
     {
         record.member = Symbol(call.sentTo);
         record.outcome = Symbol(answer.error.empty() ? GrpcCodeName(answer.code)
-                                                               : std::string_view(answer.error));
+                                                     : std::string_view(answer.error));
     }
     m_access.log->Add(record);
     if (m_access.onWrite && std::holds_alternative<TxnRequest>(call.request))

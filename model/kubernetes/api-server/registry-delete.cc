@@ -110,8 +110,7 @@ RegistryStore::Release(Object service, Context context)
         m_parts.data.serviceIps.Release(number);
         return true;
     };
-    m_parts.serviceIps.Change({Symbol("service IP release")}, release)
-        .Then([](const Refusal&) {});
+    m_parts.serviceIps.Change({Symbol("service IP release")}, release).Then([](const Refusal&) {});
 }
 
 } // namespace etcdlab::kube

@@ -2,8 +2,8 @@
 // Records of an API server's requests to etcd, and of components' requests to it.
 #pragma once
 
-#include "model/base/units.h"
 #include "model/base/symbol.h"
+#include "model/base/units.h"
 
 #include <cstdint>
 #include <string>

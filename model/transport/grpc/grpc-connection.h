@@ -3,11 +3,11 @@
 // sizes of frames are modelled.
 #pragma once
 
+#include "model/base/symbol.h"
 #include "model/transport/byte-stream.h"
 #include "model/transport/grpc/bdp-estimator.h"
 #include "model/transport/grpc/flow-control.h"
 #include "model/transport/grpc/keepalive.h"
-#include "model/base/symbol.h"
 
 #include <cstdint>
 #include <functional>

@@ -90,7 +90,8 @@ SendPacket(const MessageWan& wan,
            const MessageLink::Packets& packet,
            std::function<void()> arrived)
 {
-    boost::intrusive_ptr<LonePacket>(new LonePacket(wan, path, packet, std::move(arrived)))->Forward();
+    boost::intrusive_ptr<LonePacket>(new LonePacket(wan, path, packet, std::move(arrived)))
+        ->Forward();
 }
 
 } // namespace etcdlab

@@ -2,9 +2,9 @@
 // What travels over a MessageWan: bursts of segments, and single TCP packets without data.
 #pragma once
 
+#include "model/simulator/event-loop.h"
 #include "model/transport/byte-stream.h"
 #include "model/transport/message/message-wan.h"
-#include "model/simulator/event-loop.h"
 
 #include <functional>
 #include <memory>

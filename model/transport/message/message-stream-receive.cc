@@ -173,9 +173,9 @@ MessageStream::DelayAcknowledgement(Duration now, MessageStream& sender)
     {
         // The acknowledgement may be lost. Then the sender's timer must run.
         RunAfter(m_context->config.delayedAck,
-                                 [self = shared_from_this(), from = sender.shared_from_this()] {
-                                     self->SettleDelayed(Now(), *from);
-                                 });
+                 [self = shared_from_this(), from = sender.shared_from_this()] {
+                     self->SettleDelayed(Now(), *from);
+                 });
     }
 }
 

@@ -26,8 +26,7 @@ MessageStream::Lose(const MessageBurstPtr& burst, const MessageLink::Passage& pa
             ++last;
         }
         const auto piece = last == count ? burst : burst->TakeFront(last - place, m_segment);
-        lost ? KeepLost(piece)
-             : ScheduleAt(m_path.target, passage.arrival - now, *piece);
+        lost ? KeepLost(piece) : ScheduleAt(m_path.target, passage.arrival - now, *piece);
         place = last;
     }
 }

@@ -2,11 +2,11 @@
 // One end of a connection of the transport without packets.
 #pragma once
 
+#include "model/base/ring.h"
 #include "model/transport/acknowledgement-mode.h"
 #include "model/transport/message/congestion-window.h"
 #include "model/transport/message/message-burst.h"
 #include "model/transport/tcp-timers.h"
-#include "model/base/ring.h"
 
 #include <functional>
 #include <map>

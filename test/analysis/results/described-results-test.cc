@@ -34,6 +34,13 @@ class RandomFiller : public SummaryVisitor
         text += 'z';
     }
 
+    void Fill(Symbol& symbol)
+    {
+        std::string text;
+        Fill(text);
+        symbol = text;
+    }
+
     template <class T>
     void Fill(T& field)
     {

@@ -45,7 +45,7 @@ TEST(Struck, AFailedRequestNamesTheMemberThatItWasSentTo)
         std::string members;
         for (const auto& request : run.result.requests)
         {
-            members += request.outcome == "ok" ? "" : "(" + request.member + ")";
+            members += request.outcome == "ok" ? "" : "(" + request.member.Text() + ")";
         }
         return members;
     };

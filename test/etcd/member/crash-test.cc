@@ -81,7 +81,7 @@ TEST(Crash, ALostLeaderIsReplacedWithinTwoElectionTimeoutsAndASplitVote)
     for (const auto& record : Failed(world))
     {
         // Forwarded to the dead leader and lost (7 s), or on a connection to it when it died.
-        EXPECT_TRUE(record.outcome.starts_with("etcdserver: request timed out") ||
+        EXPECT_TRUE(record.outcome.Text().starts_with("etcdserver: request timed out") ||
                     record.outcome == "transport is closing")
             << record.outcome;
         EXPECT_LT(Milliseconds(record.start), 20'000);

@@ -24,6 +24,28 @@ TEST(KvStore, AFreshStoreIsAtRevisionOne)
     EXPECT_EQ(KvStore().CurrentRevision(), 1);
 }
 
+TEST(KvStore, SharesMemoryButNoContentWithAnotherStore)
+{
+    const auto valueIn = [](const KvStore& store, Revision revision) {
+        return store.Get("a", revision).value_or(KeyValue()).value.id;
+    };
+    KvStore ahead;
+    KvStore behind;
+    behind.ShareMemoryWith(ahead);
+    for (const std::uint64_t id : {1, 2, 3})
+    {
+        ahead.Put({"a", {10, id}, 0});
+    }
+    EXPECT_EQ(behind.LiveKeys(), 0U);
+    behind.Put({"a", {10, 1}, 0});
+    EXPECT_EQ(valueIn(behind, 4), 1U) << "it does not see the other one's later versions";
+    behind.Put({"a", {10, 7}, 0});
+    EXPECT_EQ(valueIn(behind, 3), 7U);
+    EXPECT_EQ(valueIn(ahead, 3), 2U);
+    ahead.Compact(4);
+    EXPECT_EQ(valueIn(behind, 2), 1U);
+}
+
 TEST(KvStore, AKeyHasItsInitialValueUntilItIsChanged)
 {
     KvStore store;

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <random>
 #include <string>
 
 namespace etcdlab
@@ -294,6 +295,41 @@ TEST_F(WatchableStoreTest, AStreamsProgressNeedsAllItsWatchers)
     m_watchable.Watch(buffer, "a", "", 2);
     m_watchable.ProgressOfAll(buffer);
     EXPECT_TRUE(buffer.IsEmpty()) << "one has not got its events";
+}
+
+TEST_F(WatchableStoreTest, FindsTheWatchersOfAKeyAmongOverlappingRanges)
+{
+    std::mt19937 random(1);
+    const auto drawKey = [&random] {
+        return std::string(1 + random() % 2, static_cast<char>('a' + random() % 8));
+    };
+    WatchBuffer buffer([] {});
+    std::map<WatchId, std::pair<std::string, std::string>> ranges;
+    for (int step = 0; step < 300; ++step)
+    {
+        const std::pair range{drawKey(), random() % 2 == 0 ? drawKey() : ""};
+        ranges[m_watchable.Watch(buffer, range.first, range.second, 0)] = range;
+        if (const auto ended = static_cast<WatchId>(random() % (step + 1)); step % 3 == 0)
+        {
+            EXPECT_EQ(m_watchable.Cancel(buffer, ended), ranges.erase(ended) == 1);
+        }
+        const auto key = drawKey();
+        std::vector<WatchId> expected;
+        for (const auto& [id, each] : ranges)
+        {
+            if (each.second.empty() ? key == each.first : each.first <= key && key < each.second)
+            {
+                expected.push_back(id);
+            }
+        }
+        Put(key);
+        std::vector<WatchId> notified;
+        while (!buffer.IsEmpty())
+        {
+            notified.push_back(buffer.Take().watch);
+        }
+        ASSERT_EQ(notified, expected) << key;
+    }
 }
 
 } // namespace
