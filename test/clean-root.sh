@@ -19,7 +19,7 @@ if [[ ${1:-} == --inside ]]; then
     apt purge --autoremove python3-venv python3-pandas # the README's commands must install what they need
     apt install sudo
     echo 'tester ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/tester
-    runuser -u tester test/run.sh quickstart default
+    runuser -u tester test/run.sh quickstart default studies
     scenarios/setup.sh --wheel
     apt install python3-venv
     exec runuser -u tester test/archive.sh "$PWD" # this reuses the build, which a Git URL would repeat

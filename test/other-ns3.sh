@@ -13,5 +13,5 @@ apt-get dist-upgrade --yes --no-install-recommends >/dev/null
 scenarios/setup.sh --quick-tests --default-tests
 cmake --preset release -B "$2" --log-level=warning >/dev/null
 cmake --build "$2" --parallel "$(nproc)" --target default-tests
-ctest --test-dir "$2" --label-regex '^(quick|simulated|system)$' --parallel "$(nproc)" --no-tests=error --output-on-failure --progress
+ctest --test-dir "$2" --label-regex '^(quick|simulated|system|studies)$' --parallel "$(nproc)" --no-tests=error --output-on-failure --progress
 echo "These tests passed with ns-3 $(dpkg-query --show --showformat '${source:Upstream-Version}' libns3-dev)"

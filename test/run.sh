@@ -44,6 +44,11 @@ part_default() { # the unit, simulation and command-line tests
     build default-tests
     run 'quick|simulated|system'
 }
+part_studies() { # reviews, advice, comparisons and the length of runs, which take many simulations each
+    setup --default-tests
+    build default-tests
+    run studies
+}
 part_quick() { # a short check: the linters, and only those tests of "default" that simulate nothing
     setup
     lint
@@ -109,7 +114,7 @@ part_asan+ubsan() { # the whole product and nearly all tests under the sanitizer
     preset=asan+ubsan
     setup --default-tests --emulation --integration
     build all
-    run 'quick|simulated|system|slow|integration'
+    run 'quick|simulated|system|studies|slow|integration'
 }
 part_ns3-module() { # etcdlab in contrib/ of an ns-3 tree
     setup --ns3-module

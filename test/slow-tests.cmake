@@ -4,7 +4,7 @@
 set(ETCDLAB_SLOW_TESTS
     # Validation against measurements of real systems.
     */ReferenceFigures.* Import.PredictsWhatTheClientOfTheRealClusterMeasured Import.ComparesTheScenarioWithThePages
-    Install.TheFitted* Install.Todays* OrdinaryMachines.DelayWatchesAlikeOverBothTransports
+    Install.TheFitted* Install.Todays* OrdinaryMachines.DelayWatchesAlikeOverBothTransports */RepairOverTransport.TakesAsLong*/tcp
     # Statistics over many runs.
     *LeaderLossTrials.AreDistributed* *ElectionRtt.IsToldByThePage* *ElectionThreshold.* WatchLinks.ForetellsFalseElections*
     Outcomes.OfALeadershipThatFlaps*
@@ -33,6 +33,12 @@ set(ETCDLAB_SLOW_TESTS
     RunLadder.FollowsTheRequestsOfAnApiServer Fault.GracefulStopCutsOff* LargeCluster.RunsWithManyMembers*
     # Whole Helm installs beyond the first. The default part has no install during which the leader crashes.
     Install.SameWork* Install.ACrash* ReportProgram.ShowsTheThesis*)
+
+# The tests of the part "studies", unless they are slow. Their commands simulate every leader, several seeds or a whole recovery, so
+# most cannot be shortened. CI runs them.
+set(ETCDLAB_STUDY_TESTS
+    Reviews.* Verdicts.* Invariance.* LengthOfRun.* Overload.* ControlRun.* LeadersAndQuorums.* TopologySweep.* LabPlatform.*
+    Program.Advi* Program.Compare* */PublishedTable.* SharedLine.Warns* Documentation.TheLoadBalancingTable*)
 
 # What takes minutes under the sanitizers, and only does more of what other tests do.
 set(ETCDLAB_TOO_SLOW_TO_SANITIZE

@@ -23,7 +23,7 @@ jobs:
       matrix:
         include:
           - { image: "debian:12", script: .ci/run }
-          - { image: "debian:13", script: test/run.sh default docs }
+          - { image: "debian:13", script: test/run.sh default studies docs }
     container:
       image: ${{ matrix.image }}
       # The emulation tests create network namespaces and TUN devices. The init process reaps what killed tests leave behind.

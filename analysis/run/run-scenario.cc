@@ -14,6 +14,7 @@
 
 #include <ns3/rng-stream.h>
 
+#include <fmt/core.h>
 #include <optional>
 
 namespace etcdlab
@@ -96,6 +97,14 @@ AddVerdicts(const RunController& controller, SimulatedRun& run)
         controller.GetSettler()->HasRecurringChanges() || FindOverload(run.scenario, result);
 }
 
+/// For the progress line: a command has a run for each leader, which goes on after its last request.
+std::string
+StageOf(const Scenario& scenario)
+{
+    const auto leader = scenario.leader.empty() ? "" : "leader " + scenario.leader + ", ";
+    return fmt::format("{}{:.0f} s simulated: ", leader, ToSeconds(Now()));
+}
+
 /// @param recorder may be nullptr
 /// @param run is filled step by step, so that it has the requests if the judge finds a violation
 void
@@ -119,7 +128,7 @@ RunAndJudge(World& world, const RunWatch& watch, RunRecorder* recorder, Simulate
     {
         ProgressLine line(scenario.name);
         const auto look = [&](auto ended, auto total) {
-            line.Show(ended, total);
+            line.Show(ended, total, StageOf(scenario));
             if (watch.look)
             {
                 watch.look({scenario, ended, total, Now(), soFar});

@@ -10,7 +10,7 @@ namespace
 {
 
 /// The requests of one run, of all API servers together. A run keeps a record of each. Its peak
-/// memory was measured as 0.6 kB per request, and 2 kB with faults: 6 to 20 GB.
+/// memory was measured as 0.3 kB per request, and 1.6 kB with faults: 3 to 16 GB.
 constexpr double MAX_RUN_REQUESTS = 10e6;
 
 /// Requests per second that reach etcd in `idle-cluster` besides those for node leases (measured).

@@ -59,7 +59,7 @@ ProgressLine::IsDue() const
 }
 
 void
-ProgressLine::Show(std::uint64_t done, std::uint64_t total)
+ProgressLine::Show(std::uint64_t done, std::uint64_t total, const std::string& stage)
 {
     if (!IsDue())
     {
@@ -67,11 +67,11 @@ ProgressLine::Show(std::uint64_t done, std::uint64_t total)
     }
     if (total < std::max<std::uint64_t>(done, 1))
     {
-        Write(std::to_string(done) + " requests");
+        Write(stage + std::to_string(done) + " requests");
         return;
     }
     ShowShare(static_cast<double>(done) / static_cast<double>(total),
-              std::to_string(100 * done / total) + " %, " + std::to_string(done) + " of " +
+              stage + std::to_string(100 * done / total) + " %, " + std::to_string(done) + " of " +
                   std::to_string(total) + " requests");
 }
 

@@ -27,8 +27,10 @@ class ProgressLine
     /// Whether enough time has passed since any line was shown.
     bool IsDue() const;
 
-    /// Show a count of requests, if that is due. @param total 0 if it is unknown
-    void Show(std::uint64_t done, std::uint64_t total);
+    /// Show a count of requests, if that is due.
+    /// @param total 0 if it is unknown
+    /// @param stage is put in front of the count
+    void Show(std::uint64_t done, std::uint64_t total, const std::string& stage = "");
 
     /// Show a text at once, after a bar on a terminal. @param share of the work that is done
     void ShowShare(double share, const std::string& text);

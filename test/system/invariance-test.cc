@@ -89,6 +89,17 @@ TEST_F(Invariance, AStatedOrElectedLeaderHasOneRunThatReplacesTheOthers)
     }
 }
 
+// A node's name can have 253 bytes, and a file's 255.
+TEST_F(Invariance, ALeaderWithTheLongestNameHasItsFolder)
+{
+    const std::string name(253, 'n');
+    Write("long.yaml",
+          "topology: {type: stacked, members: [" + name + ", b, c]}\n" +
+              "default_link: {rtt: 2ms}\nlinks: {b-c: {rtt: 3ms}}\nworkload: {count: 20}");
+    ASSERT_EQ(Run("run long.yaml -o r").code, 0);
+    EXPECT_EQ(Shell("grep -q '\"leader\": \"" + name + "' r/leader-*/scenario.json"), 0);
+}
+
 // e2 and e3 are alike, unless a fault names one of them.
 TEST_F(Invariance, SymmetricLeadersAreSimulatedOnceAndWeighted)
 {

@@ -194,7 +194,7 @@ TEST_F(Program, ALongRunWritesPlainLinesOfProgressToAPipe)
                     "wait $!; } 2>&1 | cat >progress"),
               0);
     const auto progress = Contents(m_directory / "progress");
-    EXPECT_TRUE(progress.starts_with("lan: ")) << progress;
+    EXPECT_TRUE(progress.starts_with("lan: leader e1, ")) << progress;
     EXPECT_TRUE(progress.ends_with(" requests\n")) << progress;
     EXPECT_EQ(WithoutProgress(progress), "");
 }

@@ -138,7 +138,8 @@ TEST_F(SavedInputs, ResultsOpenEvenIfTheirRunIsTooLargeToRepeat)
 #ifndef __SANITIZE_ADDRESS__ // Its shadow memory does not fit into the limit.
 TEST_F(SavedInputs, ARunThatIsTooLargeNamesItsSetting)
 {
-    EXPECT_EQ(Shell("ulimit -v 1500000; '" + m_program.string() +
+    // The records of the requests alone need 950 MB.
+    EXPECT_EQ(Shell("ulimit -v 800000; '" + m_program.string() +
                     "' run lan --set workload.count=9900000 2>err.txt"),
               1);
     EXPECT_EQ(Contents(m_directory / "err.txt"),

@@ -227,8 +227,8 @@ AddAdviseCommand(CLI::App& app)
           {"The heartbeat interval and election timeout for links that lose packets",
            "etcdlab advise lan --timers --set default_link.loss=0.1%"}},
          "All choices are ranked by formula. The best three are then simulated with each leader, "
-         "and with the loss of each site. Instead of a table you can give a plan, which has a "
-         "scenario and axes like that of `etcdlab sweep`.",
+         "and the best one with the loss of each site. Instead of a table you can give a plan, "
+         "which has a scenario and axes like that of `etcdlab sweep`.",
          RTT_TABLE_FORMAT});
     command
         ->add_option(

@@ -125,8 +125,7 @@ struct AdviceQuestion
     bool priced = false;   //!< whether traffic between sites has a price
     bool all = false;      //!< simulate all of each choice that is shown; else see NextSteps
     std::vector<std::string> also = {}; //!< the names of choices to simulate in any case
-    bool showsRunnersUp =
-        true; //!< whether the losses of the BEST_FEW are shown, or only those of the best
+    bool showsRunnersUp = true; //!< the losses of the BEST_FEW, and not only those of the best
 };
 
 /// What the closed form and quorum arithmetic say of a choice, before it is simulated.

@@ -33,8 +33,8 @@ struct AdviceStep
  * What to simulate next, best first. Ask again when it is done, until nothing is left.
  *
  * Latencies come first: those of the best three, of choices without a formula, and of all that the
- * formula puts near the best. Then the losses of the best three, and those of the best one with
- * Kubernetes. The question may ask for more.
+ * formula puts near the best. Then the losses of the best one, also with Kubernetes. The question
+ * may ask for more.
  *
  * @param choices each at its place Choice::alternative
  */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/study/leaders/every-leader.h"
 
+#include "analysis/output/checksum.h"
 #include "analysis/results/files/result-files.h"
 #include "analysis/results/files/save-run.h"
 #include "analysis/results/numbers/text.h"
@@ -12,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <climits>
 #include <fmt/format.h>
 #include <numeric>
 #include <unistd.h>
@@ -245,7 +247,8 @@ SingleRunOptions(const Scenario& scenario, const RunFacts& facts)
 fs::path
 LeaderDirectory(const fs::path& directory, const std::string& leader)
 {
-    return directory / (std::string(LEADER_DIRECTORY) + leader);
+    const bool fits = LEADER_DIRECTORY.size() + leader.size() <= NAME_MAX;
+    return directory / (std::string(LEADER_DIRECTORY) + (fits ? leader : output::HashOf(leader)));
 }
 
 void

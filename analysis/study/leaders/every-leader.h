@@ -37,7 +37,7 @@ Scenario AsSingleRun(Scenario scenario, const RunFacts& facts);
 /// The options of a command that do the same, each after a blank.
 std::string SingleRunOptions(const Scenario& scenario, const RunFacts& facts);
 
-/// "leader-e2" in that directory.
+/// "leader-e2" in that directory. A name that is too long for a file is replaced by its hash.
 std::filesystem::path LeaderDirectory(const std::filesystem::path& directory,
                                       const std::string& leader);
 
