@@ -46,14 +46,14 @@ one=$(baseline message 1)
 few=$(baseline message 300)
 many=$(baseline message 1300)
 row 'a run of one request' $((one / 1000)) 51700
-row 'a put, transport "message"' $(((many - few) / 1000 / 1000)) 225
+row 'a put, transport "message"' $(((many - few) / 1000 / 1000)) 200
 few=$(baseline tcp 100)
 many=$(baseline tcp 200)
-row 'a put, transport "tcp"' $(((many - few) / 100 / 1000)) 4150
+row 'a put, transport "tcp"' $(((many - few) / 100 / 1000)) 4040
 few=$(lan 1000)
 many=$(lan 3000)
-row 'a put in a LAN at 1000/s' $(((many - few) / 2000 / 1000)) 76
+row 'a put in a LAN at 1000/s' $(((many - few) / 2000 / 1000)) 60
 few=$(idle 2)
 many=$(idle 6)
-row 'an idle second of five members' $(((many - few) / 200 / 1000)) 810
+row 'an idle second of five members' $(((many - few) / 200 / 1000)) 630
 exit $failed
