@@ -269,7 +269,7 @@ KvClient::Ended(RequestRecord record,
     }
     if (counts)
     {
-        m_records.push_back(std::move(record));
+        m_records.push_back(record);
     }
     if (!m_overdue)
     {

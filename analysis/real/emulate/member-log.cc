@@ -31,7 +31,7 @@ ParseTime(const std::string& text)
     std::string zone;
     words >> std::get_time(&parts, "%Y-%m-%dT%H:%M:%S") >> fraction >> zone;
     std::erase(zone, ':');
-    const int offset = std::atoi(zone.c_str()); // +0530 is 530, Z is 0
+    const auto offset = std::strtol(zone.c_str(), nullptr, 10); // +0530 is 530, Z is 0
     return std::chrono::system_clock::from_time_t(timegm(&parts)) -
            std::chrono::hours(offset / 100) - std::chrono::minutes(offset % 100) +
            std::chrono::duration_cast<std::chrono::system_clock::duration>(

@@ -118,6 +118,7 @@ class RealApiClient::Exchange
         : m_asked(std::move(asked))
     {
         const Host::Visit there(client.m_host);
+        // NOLINTNEXTLINE(bugprone-unused-return-value): the result is also in m_error
         m_socket.connect({boost::asio::ip::address_v4::loopback(), client.m_port}, m_error);
         m_thread = std::thread([this, &client, key] { Talk(client, key); });
     }
