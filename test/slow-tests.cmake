@@ -34,8 +34,8 @@ set(ETCDLAB_SLOW_TESTS
     # Whole Helm installs beyond the first. The default part has no install during which the leader crashes.
     Install.SameWork* Install.ACrash* ReportProgram.ShowsTheThesis*)
 
-# The tests of the part "studies", unless they are slow. Their commands simulate every leader, several seeds or a whole recovery, so
-# most cannot be shortened. CI runs them.
+# The tests of the part "studies", unless they are slow. Their commands simulate every leader, several seeds or a whole recovery.
+# CI runs them.
 set(ETCDLAB_STUDY_TESTS
     Reviews.* Verdicts.* Invariance.* LengthOfRun.* Overload.* ControlRun.* LeadersAndQuorums.* TopologySweep.* LabPlatform.*
     Program.Advi* Program.Compare* */PublishedTable.* SharedLine.Warns* Documentation.TheLoadBalancingTable*)
