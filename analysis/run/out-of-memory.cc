@@ -13,8 +13,8 @@ namespace
 std::string
 MemoryMessage(const Scenario& scenario)
 {
-    // Roughly, from the figures in docs/developers/benchmarks.md.
-    constexpr double REQUEST_BYTES = 1e3;
+    // Roughly, from docs/reference/limits.md and docs/developers/benchmarks.md.
+    constexpr double REQUEST_BYTES = 300;
     constexpr double WORKER_BYTES = 5e4;
     constexpr double WORKER_BYTES_PER_SECOND = 150;
     const auto& load = scenario.workload;

@@ -2,6 +2,7 @@
 #include "analysis/run/settler.h"
 
 #include "helper/kubernetes-helper.h"
+#include "helper/scenario/checks.h"
 #include "model/client/kv-client.h"
 #include "model/simulator/clock.h"
 
@@ -22,8 +23,6 @@ constexpr int MOST_HORIZONS = 5;
 constexpr double SHARES_ALIKE = 0.1;
 /// Likewise for latency. Half of it is the smallest difference that matters in a comparison.
 constexpr double LATENCIES_ALIKE = 0.04;
-/// The requests after the last scheduled event at which a run gives up: about 1 GB of memory.
-constexpr std::uint64_t MOST_SETTLING_REQUESTS = 1'000'000;
 
 bool
 LosesPackets(const Scenario& scenario, const FaultLog& faults)
@@ -199,7 +198,7 @@ Settler::MeasuresLatency() const
 bool
 Settler::IsDone() const
 {
-    return !IsUnsettled() || m_settlingRequests > MOST_SETTLING_REQUESTS;
+    return !IsUnsettled() || static_cast<double>(m_settlingRequests) > MAX_RUN_REQUESTS;
 }
 
 std::uint64_t

@@ -9,10 +9,6 @@ namespace etcdlab
 namespace
 {
 
-/// The requests of one run, of all API servers together. A run keeps a record of each. Its peak
-/// memory was measured as 0.3 kB per request, and 1.6 kB with faults: 3 to 16 GB.
-constexpr double MAX_RUN_REQUESTS = 10e6;
-
 /// Requests per second that reach etcd in `idle-cluster` besides those for node leases (measured).
 constexpr double CONTROL_PLANE_REQUEST_RATE = 5;
 

@@ -24,6 +24,10 @@ void CheckScenario(const Scenario& scenario, const Document& document);
 /// the results of such runs must still open. @throws InputError
 void CheckRunSize(const Scenario& scenario);
 
+/// The requests of one run, of all API servers together. A run keeps a record of each. Its peak
+/// memory was measured as 0.3 kB per request, and 1.6 kB with faults: 3 to 16 GB.
+inline constexpr double MAX_RUN_REQUESTS = 10e6;
+
 /// The limit that CheckRunSize applies. @param settings those to reduce @throws InputError
 void CheckRequestCount(double requests, const std::string& settings);
 

@@ -260,6 +260,9 @@ TEST_F(LengthOfRun, CountsABacklogOfWatchEventsAsAnOverload)
 {
     EXPECT_FALSE(Summarized("watch.yaml --rate 700/s").contains("bottleneck"));
     EXPECT_EQ(Summarized("watch.yaml --rate 900/s")["bottleneck"]["resource"], "link");
+    EXPECT_TRUE(Run("run watch.yaml --rate 900/s")
+                    .out.starts_with("Overloaded: the cluster cannot keep up with 900 writes per "
+                                     "second and their watch events"));
 }
 
 TEST_F(LengthOfRun, InASearchFindsTheCapacityOfWatches)

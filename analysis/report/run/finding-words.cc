@@ -126,6 +126,13 @@ OverloadClause(const Summary& run, const std::string& noun)
     const bool hadFaults = !facts.faults.empty();
     if (!hadFaults && std::ranges::count(facts.warnings, "full-database", &Warning::code) == 0)
     {
+        if (!run.watchDelay.empty()) // The backlog may consist of their events alone.
+        {
+            return fmt::format("the cluster cannot keep up with {} and their watch events, and "
+                               "the bottleneck is {}",
+                               offered,
+                               BottleneckTextOf(facts));
+        }
         return fmt::format("the cluster completed {} of {}, and the bottleneck is {}",
                            output::Grouped(ThreeDigits(run.throughputPerSecond)),
                            offered,

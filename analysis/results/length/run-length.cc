@@ -18,6 +18,7 @@ namespace
 constexpr double MOST_OF_ALL = 200'000;
 constexpr double MOST_BYTES_IN_PACKETS = 400e6;
 constexpr double MOST_BYTES_IN_MESSAGES = 20e9;
+constexpr double MAX_WATCH_EVENTS = 10e6;
 
 /// A load is light if each API server has at most so many requests queued on average.
 constexpr double MOST_QUEUED = 2;
@@ -45,8 +46,10 @@ MostRequestsOfStage(const Scenario& scenario)
 {
     const double bytes =
         scenario.FirstTransport() == "message" ? MOST_BYTES_IN_MESSAGES : MOST_BYTES_IN_PACKETS;
-    return std::min(MOST_OF_ALL,
-                    bytes / static_cast<double>(scenario.workload.valueSize.bytes + 1));
+    const auto watchers = scenario.workload.watchers * scenario.ClientNodes().size();
+    return std::min({MOST_OF_ALL,
+                     bytes / static_cast<double>(scenario.workload.valueSize.bytes + 1),
+                     MAX_WATCH_EVENTS / static_cast<double>(watchers + 1)});
 }
 
 std::uint64_t

@@ -4,6 +4,7 @@
 #include "model/kubernetes/api-server/api-server.h"
 #include "model/kubernetes/api-server/origins.h"
 #include "model/simulator/clock.h"
+#include "model/workload/request-record.h"
 
 #include <algorithm>
 #include <array>
@@ -239,7 +240,7 @@ ApiServerLoops::AskStatus(std::size_t endpoint)
                       record.end = Now();
                       record.responseBytes = result.response.bytes;
                       record.member = Symbol(body->sentTo);
-                      record.outcome = result.Ok() ? Symbol("ok") : Symbol(result.response.error);
+                      record.outcome = result.Ok() ? OUTCOME_OK : Symbol(result.response.error);
                       if (const auto* reply =
                               dynamic_cast<const StatusReply*>(result.response.body.get()))
                       {
