@@ -9,6 +9,7 @@
 #include "model/base/errors.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 namespace etcdlab::real
@@ -35,8 +36,9 @@ PeersIn(const ScrapedPage& page)
 /// The IDs of members that are known to be in one cluster.
 using MemberGroup = std::set<std::string>;
 
-/// Logs whose members overlap are of one cluster. Excerpts can each show two members of the same
-/// cluster, so only groups with a whole cluster's worth of members count as different.
+/// Logs are of one cluster if their members overlap, or if they show the same cluster ID. etcd logs that ID
+/// only at start-up. Without it, excerpts can each show two members of the same cluster, so only groups with
+/// a whole cluster's worth of members count as different.
 void
 CheckOneCluster(const ClusterEvidence& evidence)
 {
@@ -70,7 +72,19 @@ CheckOneCluster(const ClusterEvidence& evidence)
         listed.insert(member.id);
     }
     add(std::move(listed));
-    std::erase_if(groups, [](const auto& group) { return group.size() < USUAL_MEMBERS; });
+    std::map<std::uint64_t, MemberGroup> byClusterId;
+    MemberGroup identified;
+    for (const auto& [member, cluster] : evidence.clusterOf)
+    {
+        byClusterId[cluster].insert(HexId(member));
+        identified.insert(HexId(member));
+    }
+    std::ranges::for_each(byClusterId | std::views::values, add);
+    std::erase_if(groups, [&](const auto& group) {
+        const bool hasOwnId =
+            byClusterId.size() > 1 && std::ranges::find_first_of(group, identified) != group.end();
+        return !hasOwnId && group.size() < USUAL_MEMBERS;
+    });
     if (groups.size() > 1)
     {
         throw SeveralClusters(

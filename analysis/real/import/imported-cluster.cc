@@ -6,12 +6,13 @@
 #include "analysis/real/import/fsync-histogram.h"
 #include "analysis/real/import/imported-kubernetes.h"
 #include "analysis/real/import/imported-links.h"
+#include "analysis/real/import/imported-load.h"
+#include "analysis/real/import/measured-values.h"
 #include "analysis/real/import/peer-links.h"
 #include "helper/scenario/distribution.h"
 #include "helper/scenario/modelled-versions.h"
 #include "helper/scenario/read-scenario.h"
 #include "model/base/json-text.h"
-#include "model/base/option-hint.h"
 #include "model/etcd/versions.h"
 #include "model/fault/fault-type.h"
 #include "model/storage/sync-times.h"
@@ -28,108 +29,12 @@ namespace
 
 using OrderedJson = nlohmann::ordered_json;
 
-constexpr int ALLOWED_PERCENT = 20; // The error on a LAN (docs/explanation/validation.md).
-
-/// The entries that a member applied meanwhile; 0 if its pages do not tell. What etcd calls a total is
-/// the applied index, which begins with the cluster. A single page tells something only if the process
-/// has made nearly all of them itself.
-double
-AppliedEntries(const ClusterEvidence::Member& member)
-{
-    const char* const index = "etcd_server_proposals_applied_total";
-    const double entries = member.during.Sum(index);
-    const double changes =
-        member.now.Sum("etcd_mvcc_put_total") + member.now.Sum("etcd_mvcc_delete_total");
-    constexpr double NEARLY_ALL = 0.8; // leases and compactions are entries, too
-    const bool sinceAnEarlierPage = entries != member.now.Sum(index);
-    return sinceAnEarlierPage || changes > NEARLY_ALL * entries ? entries : 0;
-}
-
-/// `check perf` writes keys of 256 B with values of 1 KiB. If it falls short of its rate, all its
-/// clients are busy, which is a closed loop.
-OrderedJson
-PerfFigure(const PerfCheck& perf)
-{
-    return {{"shows", "throughput of etcdctl check perf"},
-            {"settings",
-             {"workload=null",
-              "client=null",
-              perf.passed ? fmt::format("workload.rate={}/s", perf.limit)
-                          : fmt::format("workload.concurrency={}", perf.clients),
-              fmt::format("workload.count={}", 20 * perf.clients),
-              "workload.key_size=256B",
-              "workload.value_size=1KiB",
-              "workload.arrivals=even"}},
-            {"metric", "throughput_per_s"},
-            {"measured", perf.throughput},
-            {"unit", "/s"},
-            {"tolerance_percent", ALLOWED_PERCENT}};
-}
-
-/// @param rate requests a second
-/// @param scenario the file of the imported scenario
-/// @return a reference file (results/reference.h); null: the inputs show nothing of that kind
-OrderedJson
-MeasuredValues(const ClusterEvidence& evidence, double rate, const std::string& scenario)
-{
-    auto figures = OrderedJson::array();
-    if (rate > 0)
-    {
-        figures.push_back({{"shows", "throughput"},
-                           {"metric", "throughput_per_s"},
-                           {"measured", rate},
-                           {"unit", "/s"},
-                           {"tolerance_percent", ALLOWED_PERCENT}});
-    }
-    for (const auto& member : evidence.members)
-    {
-        const double entries = AppliedEntries(member);
-        const double syncs = member.during.Sum("etcd_disk_wal_fsync_duration_seconds_count");
-        if (entries > 0 && syncs > 0)
-        {
-            figures.push_back({{"shows", "WAL fsyncs per entry, " + member.name},
-                               {"metric", "members." + member.name + ".wal_fsyncs"},
-                               {"per", "members." + member.name + ".applied_index"},
-                               {"measured", syncs / entries},
-                               {"unit", ""},
-                               {"tolerance_percent", ALLOWED_PERCENT}});
-        }
-    }
-    if (evidence.perf)
-    {
-        figures.push_back(PerfFigure(*evidence.perf));
-    }
-    if (figures.empty())
-    {
-        return nullptr;
-    }
-    const double seconds = evidence.members.empty() ? 0 : evidence.members.front().seconds;
-    return {
-        {"description", "Values measured on the cluster."},
-        {"groups",
-         {{{"title", "Measured and simulated values"},
-           {"text",
-            seconds > 0 ? "Measured over " + TrimmedNumber(seconds, 1) + " s."
-                        : "The scenario's disks and CPUs are assumed, unless an input shows them."},
-           {"scenario", scenario},
-           {"figures", figures}}}}};
-}
-
 /// The scenario's quota for etcd's value. In etcd, 0 selects the default, and a negative value disables
 /// the quota (server/storage/quota.go). In a scenario, 0 disables it.
 std::uint64_t
 QuotaBytes(double ofEtcd)
 {
     return ofEtcd == 0 ? DEFAULT_QUOTA_BYTES : static_cast<std::uint64_t>(std::max(ofEtcd, 0.0));
-}
-
-/// "41.7 s", or "166.3 hours".
-std::string
-Span(double seconds)
-{
-    constexpr double HOUR = 3600;
-    return seconds < 2 * HOUR ? TrimmedNumber(seconds, 1) + " s"
-                              : TrimmedNumber(seconds / HOUR, 1) + " hours";
 }
 
 /// The members that links with ping are between; three if they have etcdlab's own names.
@@ -193,9 +98,10 @@ class Importer
         AddFlags();
         AddLinks(m_evidence, m_members, m_result);
         AddDisks();
+        double rate = 0;
         if (!m_members.names.empty())
         {
-            AddLoad();
+            rate = AddLoad(m_evidence, m_members, m_result);
             AddCpus();
         }
         AddKubernetes(m_evidence, m_result);
@@ -206,22 +112,11 @@ class Importer
                 "etcdlab's default workload, because no input shows a request rate");
         }
         RestoreSnapshotCount();
-        m_result.measured = MeasuredValues(m_evidence, m_rate, m_name);
+        m_result.measured = MeasuredValues(m_evidence, rate, m_name);
         return std::move(m_result);
     }
 
   private:
-    /// How often a second, of all members together.
-    double Rate(const std::string& metric, const ScrapedPage::Labels& labels = {}) const
-    {
-        double rate = 0;
-        for (const auto& member : m_evidence.members)
-        {
-            rate += member.seconds > 0 ? member.during.Sum(metric, labels) / member.seconds : 0;
-        }
-        return rate;
-    }
-
     void AddMembers()
     {
         const auto& pages = m_evidence.members;
@@ -507,113 +402,11 @@ class Importer
         }
     }
 
-    void AddLoad()
-    {
-        const auto handled = [this](const char* method) {
-            return Rate("grpc_server_handled_total",
-                        {{"grpc_code", "OK"},
-                         {"grpc_service", "etcdserverpb.KV"},
-                         {"grpc_method", method}});
-        };
-        const std::vector<std::pair<std::string, double>> mix = {
-            {"put", handled("Put")},
-            {"txn", handled("Txn")},
-            {"delete_range", handled("DeleteRange")},
-            {"linearizable_range", handled("Range") + handled("RangeStream")}};
-        for (const auto& [operation, rate] : mix)
-        {
-            m_rate += rate;
-        }
-        const auto timed = std::ranges::find_if(m_evidence.members, [](const auto& member) {
-            return member.seconds > 0 && member.now.Has("grpc_server_handled_total");
-        });
-        if (m_rate == 0)
-        {
-            m_result.answer += timed == m_evidence.members.end() ? "" : ", no client requests";
-            return;
-        }
-        auto& load = m_scenario["workload"];
-        for (const auto& [operation, rate] : mix)
-        {
-            if (rate > 0 || operation == "put") // whose default is not zero
-            {
-                load[operation] =
-                    std::max(std::round(rate / m_rate * 1000) / 1000, rate > 0 ? 0.001 : 0);
-            }
-        }
-        load["rate"] = (m_rate < 0.1 ? ThreeDigits(m_rate)
-                                     : TrimmedNumber(m_rate,
-                                                     m_rate < 10    ? 3
-                                                     : m_rate < 100 ? 1
-                                                                    : 0)) +
-                       "/s"; // 0/s would mean full speed
-        constexpr double SPAN = 60;
-        load["count"] = static_cast<std::uint64_t>(std::clamp(m_rate * SPAN, 100.0, 20'000.0));
-        const auto& first = *timed;
-        const double puts = first.during.Sum("etcd_mvcc_put_total");
-        const double bytes = first.during.Sum("etcd_debugging_mvcc_total_put_size_in_bytes");
-        constexpr double KEY = 40;
-        if (puts > 0 && bytes > 0)
-        {
-            load["value_size"] =
-                Format(ByteSize{static_cast<std::uint64_t>(std::max(bytes / puts - KEY, 1.0))});
-        }
-        m_result.answer += ", " + output::CountText(m_rate, "request") + " per second";
-        m_result.taken.push_back("the workload's rate, mix and sizes, from " + Span(first.seconds) +
-                                 " of requests");
-        for (const auto& member : m_evidence.members)
-        {
-            if (member.isByFileDate)
-            {
-                m_result.assumed.push_back(
-                    fmt::format("an uptime of {1} for {0}, up to the modification time of its "
-                                "metrics dump; if that file is a copy, use --seconds",
-                                member.name,
-                                Span(member.seconds)));
-            }
-            if (member.isAtLeast)
-            {
-                m_result.assumed.push_back(fmt::format(
-                    "an uptime of {1} for {0}, up to its last garbage collection; it can be up to "
-                    "two minutes longer, which would lower the rate, so {2}",
-                    member.name,
-                    Span(member.seconds),
-                    OptionHint("use --seconds", "enter the time that the metrics cover")));
-            }
-        }
-        m_result.assumed.push_back(
-            "linearizable reads and evenly spread requests, because the metrics show neither");
-        if (!m_members.missing.empty())
-        {
-            m_result.assumed.push_back("the members whose metrics dumps are missing added nothing "
-                                       "to the total request rate");
-            return;
-        }
-        PinClient();
-    }
-
-    /// Nearly all requests may go to one member.
-    void PinClient()
-    {
-        const ScrapedPage::Labels requests = {{"grpc_service", "etcdserverpb.KV"}};
-        const std::string metric = "grpc_server_handled_total";
-        for (const auto& member : m_evidence.members)
-        {
-            constexpr double MOST = 0.9;
-            if (member.seconds > 0 && member.during.Sum(metric, requests) / member.seconds >
-                                          MOST * Rate(metric, requests))
-            {
-                m_scenario["client"] = {{"balancer", "pinned"}, {"pinned_endpoint", member.name}};
-            }
-        }
-    }
-
     const ClusterEvidence& m_evidence;
     std::string m_name;
     ImportedCluster m_result;
     OrderedJson& m_scenario = m_result.scenario;
     ClusterMembers m_members;
-    double m_rate = 0; //!< requests a second
 };
 
 } // namespace

@@ -111,6 +111,10 @@ LogCollector::Add(const LogLine& line)
         {
             m_names[line.self] = std::exchange(source.name, "");
         }
+        if (line.cluster != 0 && m_clusters.size() < MOST_LOG_SOURCES)
+        {
+            m_clusters[line.self] = line.cluster;
+        }
     }
     if (!line.event)
     {
@@ -196,6 +200,7 @@ LogCollector::Finish(const std::string& name, ClusterEvidence& evidence, InputRe
             log.seconds = m_dropped > 0 ? span : std::max(log.seconds, span);
         }
     }
+    evidence.clusterOf.insert(m_clusters.begin(), m_clusters.end());
     evidence.slowApplies += m_slowApplies;
     report.took.push_back(output::Grouped(SpokenCount(m_lines, "line")) + " of etcd's log output");
     if (m_dropped > 0)

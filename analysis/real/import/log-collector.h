@@ -56,6 +56,7 @@ class LogCollector
     std::vector<Source> m_sources;
     std::deque<Entry> m_entries;
     std::map<std::uint64_t, std::string> m_names;
+    std::map<std::uint64_t, std::uint64_t> m_clusters; //!< By the member's ID.
     std::uint64_t m_lines = 0;
     std::uint64_t m_forwards = 0; //!< Lines that are later than the previous one of their source.
     std::uint64_t m_backwards = 0;

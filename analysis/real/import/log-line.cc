@@ -313,6 +313,7 @@ ReadLogLine(std::string_view line, EtcdSettings& settings)
     {
         read.event = ServerEvent(line);
         read.self = scan::IdIn(ValueOf(line, "local-member-id"));
+        read.cluster = scan::IdIn(ValueOf(line, "cluster-id"));
         const bool hasSettings = (stamp || isFormatted) && ReadLoggedSettings(line, read, settings);
         // A slow fsync whose time cannot be read must not count as read.
         if (!read.event && ((!hasSettings && !isFormatted) || Has(line, "slow fdatasync")))

@@ -15,7 +15,8 @@ struct LogLine
     double precision = -1;      //!< As in LogEvent.
     std::string_view source;    //!< The host, pod or file that its prefix names.
     std::uint64_t self = 0;     //!< The ID of the member that wrote it, if it shows that.
-    std::string_view name;      //!< Likewise.
+    std::string_view name;      //!< That member's name, if it shows that.
+    std::uint64_t cluster = 0;  //!< The ID of that member's cluster, if it shows that.
     std::optional<LogEvent> event; //!< Without its time.
     bool isSlowApply = false;
     bool isAboutRaft = false; //!< A search for elections would find it.

@@ -51,6 +51,20 @@ TEST(LogOutput, OfClustersWithoutACommonMemberIsRefused)
     EXPECT_EQ(EvidenceIn(log('a', 'b', 'a') + log('d', 'e', 'd')).listed.size(), 5U); // excerpts
 }
 
+TEST(LogOutput, OfSingleMembersIsToldApartByTheClusterId)
+{
+    const auto log = [](const char* cluster, const char* member) {
+        return fmt::format(R"({{"level":"info","ts":"2025-01-02T03:04:05.500Z",)"
+                           R"("msg":"restarting local member","cluster-id":"{}",)"
+                           R"("local-member-id":"{}"}}{})",
+                           cluster,
+                           member,
+                           '\n');
+    };
+    EXPECT_THROW(EvidenceIn(log("c1", "aa01") + log("c2", "bb01")), SeveralClusters);
+    EXPECT_NO_THROW(EvidenceIn(log("c1", "aa01") + log("c1", "bb01")));
+}
+
 TEST(LogOutput, IsReadInEveryFormatAndBehindEveryPrefix)
 {
     const std::string json =
