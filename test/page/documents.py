@@ -15,6 +15,17 @@ from selenium.webdriver.support.ui import Select
 EDITED_BARS = FIRST_BARS | {"e1": "480 ms"}  # with 20 ms instead of 250 from the API server to e1
 WITNESS = {"dc1 dc2": 2, "dc1 witness": 40, "dc2 witness": 42}
 MEMBERS = {"dc1": "e1", "dc2": "e2", "witness": "e3"}
+# Holds the requests for a sweep's points back, from the program and from the app's own engine, until release().
+HOLD_POINTS = """
+    const [fetch, post] = [window.fetch, Worker.prototype.postMessage];
+    const hold = (what, send) => (what === "point" ? new Promise((go) => held.push(go)).then(send) : send());
+    window.held = [];
+    window.fetch = (what, options) => hold(what, () => fetch(what, options));
+    Worker.prototype.postMessage = function (message) { hold(message[0], () => post.call(this, message)); };
+    window.release = () => {
+      [window.fetch, Worker.prototype.postMessage] = [fetch, post];
+      for (const go of held) go();
+    };"""
 
 
 class Documents(Comparing):
@@ -73,7 +84,7 @@ class Documents(Comparing):
         self.assertEqual(self.scenario()["workload"], scenario["workload"])
         self.assertIn("30", self.texts("#site-trips b"))
 
-    def test_share_and_save_wait(self):
+    def test_share_waits_for_a_pending_edit(self):
         self.open()
         self.browser.execute_script("navigator.clipboard.writeText = async (text) => { window.copied = text; }")
         self.type("#map [data-key='api e1']", "20")
@@ -81,16 +92,21 @@ class Documents(Comparing):
         link = self.wait(lambda: self.browser.execute_script("return window.copied"))
         self.assertEqual(json.loads(unpacked(link)["scenario"])["links"]["api-e1"], {"rtt": "20ms"})
 
-        self.open("example=crossover")  # whose 210 runs take longer than two clicks
-        report = self.saved(self.pick, "#export", "Report").decode()
-        self.assertIn("reaches about 410", report)
-        self.assertNotRegex(report, "Simulating the curves|preliminary")
-
-    def test_each_view_keeps_its_settings(self):
+    def test_save_waits_for_a_sweep_and_each_view_keeps_its_settings(self):
         self.open("example=crossover")
         self.headline()
         self.compared(self.retype, "#to", "420")
-        self.assertIn("about 410 ms", self.compared(self.retype, "#from", "400"))
+        self.browser.execute_script(HOLD_POINTS)
+        self.retype("#from", "400")
+        self.wait(lambda: self.browser.execute_script("return held.length > 0"))
+
+        def save_and_release():
+            self.pick("#export", "Report")
+            self.browser.execute_script("setTimeout(release, 500)")
+
+        report = self.saved(save_and_release).decode()
+        self.assertIn("reaches about 410", report)
+        self.assertNotRegex(report, "Simulating the curves|preliminary")
         self.compared(self.press, "#to-breakdown")
         self.tab("learn")
         self.tab("compare")

@@ -78,7 +78,7 @@ Renamed(Names nodes, const Renaming& names)
     return nodes;
 }
 
-/// A scenario that grows by changes, each of which may be refused.
+/// A scenario that grows by changes, and knows those that were refused.
 class MovedCluster
 {
   public:
@@ -108,13 +108,33 @@ class MovedCluster
         return Change({{"do", "set"}, {"path", path}, {"value", EncodeJson(value)}});
     }
 
+    /// @param what names it for the user, if it is refused
+    void Keep(const std::string& what, const std::string& path, const Json& value)
+    {
+        if (!Set(path, value))
+        {
+            Drop(what);
+        }
+    }
+
+    void Drop(const std::string& what)
+    {
+        m_dropped.insert(what);
+    }
+
     const std::string& Text() const
     {
         return m_text;
     }
 
+    const std::set<std::string>& Dropped() const
+    {
+        return m_dropped;
+    }
+
   private:
     std::string m_text;
+    std::set<std::string> m_dropped;
     PageWatch& m_watch;
 };
 
@@ -145,15 +165,13 @@ BareCluster(const Scenario& placed, const Renaming& names)
         Json{{"topology", topology}, {"default_link", {{"rtt", Format(SAME_SITE_RTT)}}}});
 }
 
-/// @return the keys and faults that are not valid with the new nodes
-std::set<std::string>
+void
 KeepSettings(MovedCluster& moved, const Json& written)
 {
-    std::set<std::string> dropped;
-    const auto keep = [&](const std::string& path, const Json& value) {
-        if (!value.is_null() && !moved.Set(path, value))
+    const auto keep = [&moved](const std::string& path, const Json& value) {
+        if (!value.is_null())
         {
-            dropped.insert(path);
+            moved.Keep(path, path, value);
         }
     };
     const auto topology = written.value("topology", Json::object());
@@ -174,8 +192,12 @@ KeepSettings(MovedCluster& moved, const Json& written)
     const auto links = written.value("links", Json::object());
     for (const auto& [key, link] : links.items())
     {
-        moved.Set(Below("/links", key),
-                  link); // The link of a node or site that is gone goes with it.
+        // The table still has the RTT to a site that is gone, but no loss, jitter or rate.
+        const bool hasOnlyRtt = link.size() == 1 && link.contains("rtt");
+        if (!moved.Set(Below("/links", key), link) && !hasOnlyRtt)
+        {
+            moved.Drop("the link " + key);
+        }
     }
     auto faults = Json::array();
     for (const auto& fault : written.value("faults", Json()))
@@ -184,10 +206,9 @@ KeepSettings(MovedCluster& moved, const Json& written)
         if (!moved.Set("faults", faults))
         {
             faults.erase(faults.size() - 1);
-            dropped.insert("the fault " + fault.value("type", ""));
+            moved.Drop("the fault " + fault.value("type", ""));
         }
     }
-    return dropped;
 }
 
 /// Changes only what differs from the placement.
@@ -203,20 +224,24 @@ TakeRttsAndTimers(MovedCluster& moved, const Scenario& placed)
         {
             // Within a site, the table may only have assumed an RTT.
             const auto rtt = wanted.rtt[a][b];
-            if (rtt != UNKNOWN_RTT && rtt != has.rtt[a][b] && (a != b || rtt != SAME_SITE_RTT))
+            if (rtt == UNKNOWN_RTT || rtt == has.rtt[a][b] || (a == b && rtt == SAME_SITE_RTT))
             {
-                moved.Change({{"do", "round-trip"},
-                              {"ends", Json::array({wanted.sites[a], wanted.sites[b]})},
-                              {"rtt", Format(rtt)}});
+                continue;
+            }
+            const auto ends = Json::array({wanted.sites[a], wanted.sites[b]});
+            if (!moved.Change({{"do", "round-trip"}, {"ends", ends}, {"rtt", Format(rtt)}}))
+            {
+                moved.Drop("the table's RTT from " + wanted.sites[a] + " to " + wanted.sites[b]);
             }
         }
     }
     if (before.member.heartbeatInterval != placed.member.heartbeatInterval ||
         before.member.electionTimeout != placed.member.electionTimeout)
     {
-        moved.Set("member",
-                  {{"heartbeat_interval", Format(placed.member.heartbeatInterval)},
-                   {"election_timeout", Format(placed.member.electionTimeout)}});
+        moved.Keep("the placement's heartbeat interval and election timeout",
+                   "member",
+                   {{"heartbeat_interval", Format(placed.member.heartbeatInterval)},
+                    {"election_timeout", Format(placed.member.electionTimeout)}});
     }
 }
 
@@ -251,15 +276,17 @@ MoveAnswer(const Json& question, PageWatch& watch)
 
     MovedCluster own(FieldOf(question, "scenario", "{}"), watch);
     MovedCluster moved(hasSameNodes ? own.Text() : BareCluster(placed, names), watch);
-    std::set<std::string> dropped;
     if (!hasSameNodes)
     {
         own.Change({{"do", "links-by-site"}}); // so that a new node has the links of its site
-        dropped = KeepSettings(moved, WrittenKeys(own.Text()));
-        if (!cluster.leader.empty() && !moved.Set("leader", cluster.leader) &&
-            !placed.leader.empty())
+        KeepSettings(moved, WrittenKeys(own.Text()));
+        if (!cluster.leader.empty() && !moved.Set("leader", cluster.leader))
         {
-            moved.Set("leader", names.at(placed.leader));
+            moved.Drop("the leader " + cluster.leader);
+            if (!placed.leader.empty())
+            {
+                moved.Set("leader", names.at(placed.leader));
+            }
         }
     }
     TakeRttsAndTimers(moved, placed);
@@ -267,7 +294,7 @@ MoveAnswer(const Json& question, PageWatch& watch)
     {
         RemoveDefaultLink(moved);
     }
-    return {{"scenario", moved.Text()}, {"dropped", dropped}};
+    return {{"scenario", moved.Text()}, {"dropped", moved.Dropped()}};
 }
 
 } // namespace etcdlab::app

@@ -5,6 +5,7 @@ import type { Change, Cluster } from "../../shared/run/cluster";
 import type { Told } from "../../shared/run/history";
 import { courseOf } from "../../shared/run/run";
 import { storyOf } from "../../shared/story/story";
+import { changed } from "../engine/changed";
 import type { Ask } from "../engine/engines";
 import { playsRun } from "../document/route";
 import { complain, state, update, watchRun } from "./state";
@@ -76,13 +77,13 @@ export class Simulation {
   /** The text of a scenario after some changes. A draft ends with them. */
   changed(scenario: string, changes: Change[]): Promise<string> {
     this.drafted = undefined;
-    return this.textAfter(changes, scenario);
+    return changed(this.engine, scenario, changes);
   }
 
   /** Simulates changes that are likely to be asked for next. */
   async prepare(changes: Change[]): Promise<void> {
     if (state.busy || !state.run || state.run.history.requests.length > FEW_REQUESTS) return;
-    const scenario = await this.textAfter(changes);
+    const scenario = await changed(this.engine, state.work.scenario, changes);
     const told = await this.engine<Told>("history", { scenario }, { signal: AbortSignal.timeout(1000) });
     this.prepared = { scenario, told };
   }
@@ -92,7 +93,7 @@ export class Simulation {
     this.drafted = changes;
     if (this.drafting) return;
     this.drafting = true;
-    const draft = await this.textAfter(changes)
+    const draft = await changed(this.engine, state.work.scenario, changes)
       .then((scenario) => this.engine<Cluster>("cluster", { scenario, conditions: state.run?.conditions }))
       .catch(() => undefined); // the change itself will say why
     this.drafting = false;
@@ -104,10 +105,6 @@ export class Simulation {
   stop(): void {
     this.questions.abort();
     update({ progress: "" });
-  }
-
-  private async textAfter(changes: Change[], scenario = state.work.scenario): Promise<string> {
-    return (await this.engine<{ scenario: string }>("change", { scenario, changes })).scenario;
   }
 
   private async historyOf(scenario: string, from: number, soFar: (told: Told) => void): Promise<Told> {

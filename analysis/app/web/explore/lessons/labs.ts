@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The labs' tasks, the cluster with which each begins, and what each lets its student do.
 import { state } from "../core/state";
+import { changed } from "../engine/changed";
 import type { Ask } from "../engine/engines";
 import { type Course, keyOf } from "./course";
 import type { Task } from "../core/task";
@@ -36,9 +37,9 @@ export class Labs {
     try {
       const changes = may_change.flatMap((path) => {
         const value = path.split(".").reduce((at, key) => at?.[key], JSON.parse(saved));
-        return value === undefined ? [] : { do: "set", path, value: JSON.stringify(value) };
+        return value === undefined ? [] : { do: "set" as const, path, value: JSON.stringify(value) };
       });
-      return (await this.ask<{ scenario: string }>("change", { scenario, changes })).scenario;
+      return await changed(this.ask, scenario, changes);
     } catch {
       return saved; // It was typed as YAML, or has a mistake.
     }

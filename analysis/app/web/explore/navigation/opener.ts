@@ -6,6 +6,7 @@ import { isLesson, type View } from "../document/route";
 import type { Comparison, Work } from "../document/work";
 import { newOwnKey, newSceneKey, type Works } from "../document/works";
 import type { Opened, Opener } from "../core/session";
+import { changed } from "../engine/changed";
 import type { Ask } from "../engine/engines";
 import type { Course } from "../lessons/course";
 import type { Labs } from "../lessons/labs";
@@ -105,7 +106,7 @@ export class LinkOpener implements Opener {
       (sites
         ? await this.adviser.scenarioOf(sites, { choice, leads, lost, isSlow: view === "cluster" })
         : await this.scenarioOfLesson(link));
-    const work = { ...kept, sites, scenario: await this.changed(scenario, settings.map(changeOf)) };
+    const work = { ...kept, sites, scenario: await changed(this.ask, scenario, settings.map(changeOf)) };
     const start = at ?? STORIES.find(({ name }) => name === story)?.at;
     const route = { view, at: start, present, topic, lecture, lesson, story, part };
     const key = isLesson(route) ? newSceneKey() : newOwnKey();
@@ -122,12 +123,6 @@ export class LinkOpener implements Opener {
     if (lesson) called("lesson", lesson, LESSONS);
     if (!story) return this.given.first;
     const { title, changes } = called("story", story, STORIES);
-    return this.changed(this.given.first, [{ do: "set", path: "description", value: title }, ...changes]);
-  }
-
-  private async changed(scenario: string, changes: Change[]): Promise<string> {
-    return changes.length > 0
-      ? (await this.ask<{ scenario: string }>("change", { scenario, changes })).scenario
-      : scenario;
+    return changed(this.ask, this.given.first, [{ do: "set", path: "description", value: title }, ...changes]);
   }
 }

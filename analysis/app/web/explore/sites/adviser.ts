@@ -3,11 +3,11 @@
 // best three choices, and those that are picked.
 import { toast } from "../../shared/look/frame";
 import type { Advice, AdviceQuestion, Choice, Placement } from "../../shared/run/advice";
-import type { Change } from "../../shared/run/cluster";
 import { list } from "../../shared/story/words";
 import type { Route } from "../document/route";
 import { complain, type State, state, update, watch } from "../core/state";
 import type { Work } from "../document/work";
+import { changed } from "../engine/changed";
 import type { Ask } from "../engine/engines";
 import { choicesOf, chosen, leaderChange, type RunOfPlacement, runChanges, withNodesOf } from "./placement";
 
@@ -37,13 +37,13 @@ export class Adviser {
   /** A new cluster in a placement. */
   async scenarioOf(question: AdviceQuestion, run: RunOfPlacement): Promise<string> {
     const choice = chosen(await this.quickly(question), run.choice);
-    return this.changed(choice, runChanges(choice, run));
+    return changed(this.engine, JSON.stringify(choice.scenario), runChanges(choice, run));
   }
 
   /** A cluster in another placement. If its leader is not there, the best one leads. @param name none: the best placement */
   async moved(scenario: string, question: AdviceQuestion, name?: string): Promise<string> {
     const choice = chosen(await this.quickly(question), name);
-    const onto = await this.changed(choice, [leaderChange(choice)]);
+    const onto = await changed(this.engine, JSON.stringify(choice.scenario), [leaderChange(choice)]);
     const moved = await this.engine<{ scenario: string; dropped: string[] }>("move", { scenario, onto });
     if (moved.dropped.length > 0) toast(`With these members, the cluster cannot keep ${list(moved.dropped)}.`);
     return moved.scenario;
@@ -61,11 +61,6 @@ export class Adviser {
     } catch (error) {
       return { ...none, unplaced: (error as Error).message };
     }
-  }
-
-  private async changed({ scenario }: Choice, changes: Change[]) {
-    return (await this.engine<{ scenario: string }>("change", { scenario: JSON.stringify(scenario), changes }))
-      .scenario;
   }
 
   private async follow(question?: AdviceQuestion, picked?: string) {

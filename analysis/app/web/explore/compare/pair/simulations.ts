@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The requests that Compare makes of the engine. Answers are kept, so that Undo and the switches need no simulation.
 import type { Change } from "../../../shared/run/cluster";
+import { changed } from "../../engine/changed";
 import type { Ask } from "../../engine/engines";
 import type { Pair, SideName } from "../../document/work";
 import { Reviewer } from "./reviewer";
@@ -63,9 +64,8 @@ export class Simulations {
     return this.once("point", { scenario, settings }, signal);
   }
 
-  async changed(scenario: string, changes: Change[]): Promise<string> {
-    if (changes.length === 0) return scenario;
-    return (await this.once<{ scenario: string }>("change", { scenario, changes })).scenario;
+  changed(scenario: string, changes: Change[]): Promise<string> {
+    return changed((what, question) => this.once(what, question), scenario, changes);
   }
 
   /** The file of a side, for the command line. */
