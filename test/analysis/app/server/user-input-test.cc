@@ -95,9 +95,8 @@ TEST_F(WebRequests, AMovedClusterKeepsWhatIsValidInItsNewSites)
     EXPECT_EQ(found.at("question").at("settings"),
               Json({R"(workload.value_size="50kB")", "seed=7"}));
 
-    const auto leader = cluster.at("topology").at("sites").at("c").at(0).get<std::string>();
-    cluster["leader"] = leader;
-    cluster["links"]["a-c"]["loss"] = "1%";
+    cluster["leader"] = "e3"; // the member in c
+    cluster["links"]["e1-e3"]["loss"] = "1%";
     const auto moved =
         Ask("move", {{"scenario", cluster.dump()}, {"onto", scenarioIn("a, b, d").dump()}});
     const auto scenario = Json::parse(moved.at("scenario").get<std::string>());
@@ -106,7 +105,7 @@ TEST_F(WebRequests, AMovedClusterKeepsWhatIsValidInItsNewSites)
     EXPECT_EQ(scenario.at("workload"), cluster.at("workload"));
     EXPECT_EQ(scenario.at("faults"), Json::array({lossOf("a")}));
     EXPECT_EQ(moved.at("dropped"),
-              Json::array({"the fault site-loss", "the leader " + leader, "the link a-c"}));
+              Json::array({"the fault site-loss", "the leader e3", "the link a-c"}));
 }
 
 TEST_F(WebRequests, AMovedClustersNodesKeepTheirNamesLinksAndFaults)
