@@ -114,6 +114,16 @@ TEST(EventLoop, DoesWhatNs3sSimulatorDoes)
     }
 }
 
+TEST(EventLoop, NeverTurnsItsClockBack)
+{
+    EventLoop::Install();
+    Duration seen{0};
+    RunAfter(Duration(10), [&seen] { RunAfter(Duration(-3), [&seen] { seen = Now(); }); });
+    ns3::Simulator::Run();
+    ns3::Simulator::Destroy();
+    EXPECT_EQ(seen, Duration(10));
+}
+
 TEST(EventLoop, ForgetsWhatIsLeftAtTheEnd)
 {
     EventLoop::Install();

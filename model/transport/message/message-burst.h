@@ -24,7 +24,6 @@ struct MessageSegments
     std::uint32_t hop = 0;   //!< links passed
     bool fin = false;        //!< the last segment has a FIN
     bool again = false;      //!< sent again after a loss
-    bool known = false;      //!< the sender knows that it is lost
     bool repetition = false; //!< the other side has it already
 };
 

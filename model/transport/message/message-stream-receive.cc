@@ -248,6 +248,7 @@ MessageStream::Die()
     m_firstData = nullptr;
     m_queue.clear();
     m_queued = 0;
+    m_unnoticed.clear();
     m_lost.clear();
     m_lostBytes = 0;
     m_early.clear();

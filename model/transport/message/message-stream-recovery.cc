@@ -41,10 +41,9 @@ MessageStream::KeepLost(const MessageBurstPtr& burst)
     if (!burst->repetition)
     {
         burst->hop = 0;
-        burst->known = false;
         m_lostBytes += burst->end - burst->start;
-        burst->from = nullptr; // m_lost owns the burst, which must not own the stream
-        m_lost.emplace(burst->start, burst);
+        burst->from = nullptr; // The stream owns the burst, which must not own the stream.
+        m_unnoticed.emplace(burst->start, burst);
     }
     ArmTimer();
     if (m_peer != nullptr)
@@ -60,11 +59,6 @@ MessageStream::Resend(bool force)
     for (auto each = m_lost.begin(); each != m_lost.end();)
     {
         const auto burst = each->second;
-        if (!burst->known)
-        {
-            ++each;
-            continue;
-        }
         const auto flight = Flight();
         const auto room = m_window.Bytes() > flight ? m_window.Bytes() - flight : 0;
         const auto fitting = burst->end - burst->start <= room ? burst->packets : room / m_segment;
@@ -89,7 +83,7 @@ MessageStream::Resend(bool force)
         }
         piece->again = true;
         m_lastSent = Now();
-        Forward(*piece); // if it is lost again, it is put before `each`
+        Forward(*piece);
     }
 }
 
@@ -100,7 +94,7 @@ MessageStream::JoinNext(LostBursts::iterator first)
 {
     const auto burst = first->second;
     auto next = std::next(first);
-    while (next != m_lost.end() && next->second->known && next->first == burst->end &&
+    while (next != m_lost.end() && next->first == burst->end &&
            next->second->end - burst->start <= m_segment)
     {
         burst->end = next->second->end;
@@ -120,12 +114,13 @@ MessageStream::HolesReported(std::uint64_t upTo)
     }
     Settle(Now());
     bool any = false;
-    for (auto& [start, burst] : m_lost)
+    for (auto next = m_unnoticed.begin(); next != m_unnoticed.end() && next->first < upTo;)
     {
-        if (start < upTo && !burst->again)
+        const auto each = next++;
+        if (!each->second->again) // Only a timeout shows the loss of a retransmission.
         {
-            any = any || !burst->known;
-            burst->known = true;
+            m_lost.insert(m_unnoticed.extract(each));
+            any = true;
         }
     }
     if (!any)
@@ -216,9 +211,9 @@ MessageStream::TimedOut()
     m_window.TimedOut();
     m_recoveryEnd = m_next;
     m_fastRecovery = false;
+    m_lost.merge(m_unnoticed);
     for (auto& [start, burst] : m_lost)
     {
-        burst->known = true;
         burst->again = false;
     }
     if (m_lost.empty() || m_lost.begin()->first > m_acknowledged)

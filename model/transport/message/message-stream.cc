@@ -94,7 +94,7 @@ MessageStream::Send(Chunk&& chunk)
     }
     m_bytesSent += chunk.bytes;
     m_queued += chunk.bytes;
-    if (m_queued == chunk.bytes && MaySend() == m_queued && m_lost.empty())
+    if (m_queued == chunk.bytes && MaySend() == m_queued && m_lostBytes == 0)
     {
         m_queued = 0;
         Emit(std::move(chunk), false);
@@ -181,7 +181,7 @@ MessageStream::TrySend()
 std::uint64_t
 MessageStream::Flight() const
 {
-    const auto early = m_lost.empty() || m_peer == nullptr ? 0 : m_peer->m_earlyBytes;
+    const auto early = m_lostBytes == 0 || m_peer == nullptr ? 0 : m_peer->m_earlyBytes;
     const auto gone = m_lostBytes + early;
     const auto sent = m_next - m_acknowledged;
     return sent > gone ? sent - gone : 0;
@@ -364,7 +364,9 @@ MessageStream::ScheduleWake()
     {
         if (!std::exchange(m_waking, true))
         {
-            RunAfter(m_acknowledgements.front().arrival - Now(), [self = shared_from_this()] {
+            // A delayed acknowledgement that is made up for late may already have arrived.
+            const auto wait = std::max(m_acknowledgements.front().arrival - Now(), Duration{0});
+            RunAfter(wait, [self = shared_from_this()] {
                 self->m_waking = false;
                 self->Wake();
             });
