@@ -53,23 +53,24 @@ nav:
       - getting-started/installation.md
       - getting-started/tutorial.md
       - getting-started/web-app.md
+  - Concepts:
+      - concepts/scenarios.md
+      - concepts/load.md
+      - concepts/latency.md
+      - concepts/faults.md
+      - concepts/comparisons.md
   - Guides:
       - guides/choose-regions.md
       - guides/design-review.md
       - guides/latency-and-capacity.md
+      - guides/disks-and-cpu.md
+      - guides/load-balancing.md
+      - guides/shared-lines.md
       - guides/leader-failover.md
       - guides/quorum-loss.md
       - guides/replace-and-upgrade-members.md
-      - guides/tune-timeouts.md
-      - guides/disks-and-cpu.md
-      - guides/shared-lines.md
-      - guides/load-balancing.md
-      - guides/reads.md
-      - guides/why-elections.md
       - guides/import-a-cluster.md
-      - guides/kubernetes-and-helm.md
-      - guides/kubernetes-site-failure.md
-      - guides/workers-at-the-edge.md
+      - guides/kubernetes.md
       - guides/sweeps.md
       - guides/python.md
       - guides/own-idea.md
@@ -86,7 +87,6 @@ nav:
       - reference/plans.md
       - reference/sweep-files.md
       - reference/figures.md
-      - reference/fit.md
       - reference/labs.md
       - reference/results.md
       - reference/metrics.md
@@ -98,20 +98,15 @@ nav:
       - reference/ns3-attributes.md
       - reference/limits.md
       - reference/glossary.md
-      - reference/troubleshooting.md
   - Explanation:
-      - explanation/write-latency.md
       - explanation/etcd-model.md
       - explanation/network-model.md
       - explanation/clients-and-proxies.md
       - explanation/kubernetes-model.md
-      - explanation/checks.md
       - explanation/validation.md
       - explanation/validation-data.md
       - explanation/thesis.md
-      - explanation/etcd-3-5.md
-      - explanation/etcd-3-7.md
-      - explanation/other-tools.md
+      - explanation/etcd-bugs.md
   - Developers:
       - developers/architecture.md
       - developers/building-and-testing.md

@@ -11,7 +11,7 @@ sys.dont_write_bytecode = True
 import manual  # noqa: E402
 
 IMAGES = {  # by page, and by the name of the plan
-    "guides/sweeps.md": {"gain": "proxy-gain", "load": "latency-throughput", "failover": "failover-cdf"},
+    "guides/sweeps.md": {"gain": "proxy-gain"},
     "explanation/thesis.md": {"proxy-anywhere": "proxy-anywhere", "proxy-break-even": "proxy-break-even"},
 }
 

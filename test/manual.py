@@ -30,6 +30,8 @@ ROOT = Path(__file__).resolve().parent.parent
 # These show source files and need a program that is built with them: see test/integration/CMakeLists.txt and
 # test/own-project.sh.
 TESTED_ELSEWHERE = [ROOT / "docs/reference/policies.md", ROOT / "docs/developers/ns3-module.md"]
+# Only a slow machine prints these lines.
+PROGRESS = re.compile(r"^\S+: (.* s simulated: .*|\d+ %, \d+ of \d+ \w+.*)\n", re.MULTILINE)
 FENCE = re.compile(r"^(?P<indent> *)(?P<fence>```+)(?P<language>[\w+-]*)(?P<attributes>[^`\n]*)\n"
                    r"(?P<body>(?:.*\n)*?)(?P=indent)(?P=fence)$", re.MULTILINE)
 
@@ -116,7 +118,7 @@ class Session:
             output = output.replace(str(scenarios), "/usr/share/etcdlab")
         output = re.sub(r"\(commit [\w-]+\)", "(commit ...)", output)
         output = re.sub(r".*simulated seconds per second.*\n", "", output)  # the speed of `etcdlab swarm`
-        output = re.sub(r"(?m)^\S+: (\d+ %, \d+ of \d+ \w+.*|\d+ requests)\n", "", output)  # a slow machine's progress
+        output = PROGRESS.sub("", output)
         return "".join(line.rstrip() + "\n" for line in output.splitlines())
 
 

@@ -18,7 +18,7 @@ Describe(SummaryVisitor& v, Unavailability& u)
     v.Field({"threshold_ms", "ms", "the scenario's `deadline`"}, u.threshold);
     v.Derived({"longest_ms", "ms", "the longest outage"}, u.Longest());
     v.Derived({"total_ms", "ms", "the total length of all outages"}, u.Total());
-    v.Field({"windows", "", "the [outages](results.md#availability)"}, u.windows);
+    v.Field({"windows", "", "the [outages](../concepts/faults.md#outages)"}, u.windows);
     v.Field({"recovered", "", "present and false if the last outage did not end"},
             u.recovered,
             OnlyIf(!u.recovered));

@@ -304,7 +304,7 @@ DescribeRequests(SummaryVisitor& v, Summary& s)
     v.Field({"throughput_per_s",
              "1/s",
              "successful requests per second of all API servers, [excluding ramp-up and "
-             "drain](results.md#the-length-of-a-run)"},
+             "drain](../concepts/scenarios.md#the-length-of-a-run)"},
             s.throughputPerSecond);
     v.Field({"offered_per_s",
              "1/s",
@@ -341,7 +341,8 @@ DescribeWaits(SummaryVisitor& v, Summary& s)
         const ResultKey each{
             "<kind>",
             "",
-            "latency of the `writes`, `reads` or `all` requests in the [phase](results.md#phases) "
+            "latency of the `writes`, `reads` or `all` requests in the "
+            "[phase](../concepts/faults.md#healthy-and-degraded) "
             "`healthy`, `outage`, `degraded` or `changed`. Percentiles rank failed requests last, "
             "and the other values omit them. A value that failed requests decide is `\"failed\"`"};
         for (const auto& phase : v.KeysOf("<phase>", s.phases, {HEALTHY_PHASE}))
@@ -367,7 +368,8 @@ DescribeLeaders(SummaryVisitor& v, std::vector<LeaderReadings>& leaders)
     v.Named("leaders",
             {"<member>",
              "",
-             "present if [several leaders](results.md#every-leader) were simulated. The keys above "
+             "present if [several leaders](../concepts/scenarios.md#every-leader) were simulated. "
+             "The keys above "
              "describe the run with the first"},
             leaders,
             &LeaderReadings::leader,
@@ -422,7 +424,8 @@ Describe(SummaryVisitor& v, Summary& s)
             f.bottleneck);
     v.Field({"control_run",
              "",
-             "present if `bottleneck` is that of a [control run](results.md#the-length-of-a-run). "
+             "present if `bottleneck` is that of a [control "
+             "run](../concepts/scenarios.md#the-length-of-a-run). "
              "Otherwise it describes the whole run, including any faults"},
             f.hadControlRun,
             OnlyIf(f.hadControlRun));
@@ -484,11 +487,12 @@ Describe(SummaryVisitor& v, Summary& s)
             OnlyIf(!f.expiredLeases.empty()));
     v.Field({"settling",
              "",
-             "present if the run went on [until it had settled](results.md#the-length-of-a-run)"},
+             "present if the run went on [until it had "
+             "settled](../concepts/scenarios.md#the-length-of-a-run)"},
             f.settling);
     v.Field({"without_faults", "", "the harm in a control run without the faults, if that had any"},
             f.withoutFaults);
-    v.Group({"timelines", "", "the [availability](results.md#availability)"},
+    v.Group({"timelines", "", "the [availability](../concepts/faults.md#outages)"},
             OnlyIf(f.timelines.has_value()),
             [&] {
                 Describe(
@@ -502,7 +506,7 @@ Describe(SummaryVisitor& v, Summary& s)
              "replaced; present only with timelines and pods"},
             downtime,
             pods ? InFile::DERIVED : InFile::NOT);
-    v.Field({"clients", "", "the [clients' view](results.md#availability)"}, f.clients);
+    v.Field({"clients", "", "the [clients' view](../concepts/faults.md#outages)"}, f.clients);
     v.Field({"outcomes", "", "outages, leader changes and the results of the consistency checks"},
             f.outcomes);
     DescribeLeaders(v, f.leaders);

@@ -100,7 +100,7 @@ class Emulation : public ProgramFixture
     }
 };
 
-// By hand (docs/explanation/write-latency.md): through e2 50 + 160 ms, e3 110 + 160 + 160, e1 250 + 300 + 160.
+// By hand (docs/concepts/latency.md): through e2 50 + 160 ms, e3 110 + 160 + 160, e1 250 + 300 + 160.
 TEST_F(Emulation, RealEtcdTakesWhatTheThesisLinksDemand)
 {
     // A put also costs what this machine's disk and CPUs take: from 1 to 5 ms on virtual machines.

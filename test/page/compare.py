@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-only
-"""The Compare view. The latencies are sums of the thesis' RTTs, as in docs/explanation/write-latency.md."""
+"""The Compare view. The latencies are sums of the thesis' RTTs, as in docs/concepts/latency.md."""
 import base64
 import csv
 import json

@@ -33,13 +33,16 @@ class CommandLine : public ProgramFixture
     }
 };
 
-TEST_F(CommandLine, HelpHasGroupsAndSeveralSpellings)
+TEST_F(CommandLine, HelpFitsOneScreenAndHasSeveralSpellings)
 {
     const auto help = Run("--help").out;
+    EXPECT_LE(std::ranges::count(help, '\n'), 23);
+    EXPECT_TRUE(help.contains("\n  review "));
+    const auto all = Run("--help-all").out;
     for (const std::string group :
          {"Start", "Simulate", "Understand", "Experiment", "Validate", "Teach"})
     {
-        EXPECT_NE(help.find("\n" + group + ":\n"), std::string::npos) << group;
+        EXPECT_NE(all.find("\n" + group + ":\n"), std::string::npos) << group;
     }
     EXPECT_EQ(Run("").out, help);
     EXPECT_EQ(Run("help").out, help);

@@ -122,19 +122,6 @@ TEST_F(Documentation, TheLabShownMarksItself)
     EXPECT_EQ(Shell(check + " >out"), 0) << Contents(m_directory / "out");
 }
 
-TEST_F(Documentation, TheScenarioTableNamesEveryShippedScenario)
-{
-    const auto text = Contents(SOURCE / "docs/reference/scenarios.md");
-    for (const auto& entry : fs::directory_iterator(SOURCE / "scenarios"))
-    {
-        if (entry.path().extension() == ".json")
-        {
-            EXPECT_NE(text.find("`" + entry.path().filename().string() + "`"), std::string::npos)
-                << entry.path();
-        }
-    }
-}
-
 TEST_F(Documentation, TheReadmesTableIsTheOnePrinted)
 {
     ASSERT_EQ(Shell("etcdlab reproduce >out"), 0);

@@ -4,6 +4,7 @@
 #include "analysis/app/cli/commands.h"
 #include "analysis/output/text.h"
 #include "helper/scenario/shipped.h"
+#include "model/base/contains.h"
 #include "model/base/errors.h"
 
 #include <algorithm>
@@ -168,6 +169,24 @@ HelpOfAllCommands(const CLI::App& app)
     });
 }
 
+/// `--help` lists only these, so that it fits a terminal of 24 lines.
+bool
+IsFirstDayCommand(const CLI::App& command)
+{
+    return Contains({"init",
+                     "import",
+                     "explore",
+                     "run",
+                     "compare",
+                     "review",
+                     "capacity",
+                     "advise",
+                     "report",
+                     "sweep",
+                     "lab"},
+                    command.get_name());
+}
+
 class ProgramFormatter : public CLI::FormatterBase
 {
   public:
@@ -175,37 +194,47 @@ class ProgramFormatter : public CLI::FormatterBase
                           std::string /*name*/,
                           CLI::AppFormatMode mode) const override
     {
-        constexpr std::size_t COLUMN = 15;
-        auto text = HelpParagraphs(app->get_description()) +
-                    ExamplesSection({
-                        {"Describe three regions by their round-trip times, in cluster.yaml",
-                         "etcdlab init --rtt fra-lon=15ms --rtt fra-nyc=85ms --rtt lon-nyc=72ms"},
-                        {"Latency at 500 writes per second, and the saturation point",
-                         "etcdlab run cluster.yaml --rate 500/s\n  etcdlab capacity cluster.yaml"},
-                        {"The leader crashes, or a region is lost",
-                         "etcdlab run cluster.yaml --rate 100/s --fault crash:leader@10s\n"
-                         "  etcdlab run cluster.yaml --rate 100/s --fault site-loss:lon@10s"},
-                        {"A disk with an fsync p99 of 20 ms",
-                         "etcdlab run cluster.yaml --rate 100/s --set member.disk.sync_times='p50 "
-                         "2ms, p99 20ms'"},
-                        {"Three members against five on a LAN. For regions, init a second file and "
-                         "compare both",
-                         "etcdlab compare lan --vary topology.members=3,5"},
-                    }) +
-                    "\nUsage: etcdlab COMMAND [OPTIONS]\n";
-        std::string group;
+        const auto head =
+            HelpParagraphs(app->get_description()) +
+            HelpSection("Example",
+                        "  etcdlab init --rtt fra-lon=15ms --rtt fra-nyc=85ms --rtt lon-nyc=72ms\n"
+                        "  etcdlab run cluster.yaml --fault crash:leader@10s\n") +
+            "\nUsage: etcdlab COMMAND [OPTIONS]\n";
+        if (mode == CLI::AppFormatMode::All)
+        {
+            return head + CommandsByGroup(*app) + "\n" + ManualLine() + HelpOfAllCommands(*app);
+        }
+        std::string commands;
         for (const auto* command : CommandsOf(*app))
+        {
+            commands += IsFirstDayCommand(*command) ? EntryOf(*command) : "";
+        }
+        return head + commands +
+               "\n`etcdlab help COMMAND` shows examples and options. `etcdlab --help-all` has all "
+               "commands.\n" +
+               ManualLine();
+    }
+
+  private:
+    static std::string EntryOf(const CLI::App& command)
+    {
+        constexpr std::size_t COLUMN = 15;
+        return HelpEntry(command.get_name(), command.get_description(), COLUMN);
+    }
+
+    static std::string CommandsByGroup(const CLI::App& app)
+    {
+        std::string text;
+        std::string group;
+        for (const auto* command : CommandsOf(app))
         {
             if (std::exchange(group, command->get_group()) != command->get_group())
             {
                 text += "\n" + group + ":\n";
             }
-            text += HelpEntry(command->get_name(), command->get_description(), COLUMN);
+            text += EntryOf(*command);
         }
-        text += "\n`etcdlab help COMMAND` shows a command's examples and options, and `etcdlab "
-                "--help-all` all of them.\n" +
-                ManualLine();
-        return mode == CLI::AppFormatMode::All ? text + HelpOfAllCommands(*app) : text;
+        return text;
     }
 };
 
