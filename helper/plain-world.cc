@@ -298,7 +298,9 @@ PlainWorld::ReportProgress(const Progress& progress)
     m_progressInterval = took < PROGRESS_INTERVAL
                              ? std::min(2 * m_progressInterval, LONGEST_PROGRESS_INTERVAL)
                              : std::max(m_progressInterval / 2, Duration(1us));
-    progress(RequestsEnded(), m_scenario.workload.duration > Duration{0} ? 0 : total);
+    const bool isOpenEnded = m_scenario.workload.duration > Duration{0} ||
+                             static_cast<double>(total) >= WorkloadConfig::MOST_REQUESTS;
+    progress(RequestsEnded(), isOpenEnded ? 0 : total);
     m_progressed = std::chrono::steady_clock::now();
     RunAfter(m_progressInterval, [this, progress] { ReportProgress(progress); });
 }

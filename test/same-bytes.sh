@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-2.0-only
 # Results have the bytes whose checksums test/same-bytes.sha256 holds, whatever version of ns-3, Boost and compiler made
-# the program. No packet is lost here: how ns-3's TCP recovers from that differs between its versions.
+# the program. No packet is lost with tcp: how ns-3's TCP recovers from that differs between its versions.
 #
 #   test/same-bytes.sh PROGRAM           compare
 #   test/same-bytes.sh PROGRAM --renew   write the checksums anew, after a change to the model that is meant
@@ -20,6 +20,7 @@ for transport in tcp message; do
     run monitoring # with a crash
     run idle-cluster --set kubernetes.settle=5s --set kubernetes.duration=10s
 done
+run lan --set default_link.rtt=20ms --set default_link.loss=2% --set workload.count=1000 --set workload.warmup=30
 # What a new version of etcdlab changes in any case.
 rm ./*/*/scenario.json*
 sed -i '/^  "version"/d; /^  "commit"/d' ./*/*/summary.json

@@ -36,7 +36,7 @@ PeersIn(const ScrapedPage& page)
 /// The IDs of members that are known to be in one cluster.
 using MemberGroup = std::set<std::string>;
 
-/// Logs are of one cluster if their members overlap, or if they show the same cluster ID. etcd logs that ID
+/// Inputs are of one cluster if their members overlap, or if they show the same cluster ID. etcd logs that ID
 /// only at start-up. Without it, excerpts can each show two members of the same cluster, so only groups with
 /// a whole cluster's worth of members count as different.
 void
@@ -45,6 +45,7 @@ CheckOneCluster(const ClusterEvidence& evidence)
     std::vector<MemberGroup> groups;
     const auto add = [&groups](MemberGroup added) {
         added.erase(HexId(0));
+        added.erase("");
         const auto isApart = [&added](const MemberGroup& group) {
             return std::ranges::none_of(group,
                                         [&added](const auto& id) { return added.contains(id); });
@@ -64,6 +65,13 @@ CheckOneCluster(const ClusterEvidence& evidence)
         {
             group.insert({HexId(event.other), HexId(event.former)});
         }
+        add(std::move(group));
+    }
+    for (const auto& member : evidence.members)
+    {
+        const auto peers = PeersIn(member.now);
+        MemberGroup group(peers.begin(), peers.end());
+        group.insert(member.id);
         add(std::move(group));
     }
     MemberGroup listed;

@@ -104,8 +104,8 @@ Answer(const std::vector<study::TimerChoice>& choices, const study::TimerQuestio
         "--heartbeat-interval {} --election-timeout {}", Ms(best.heartbeat), Ms(best.election));
     if (study::NothingSilences(choices))
     {
-        return fmt::format("Use {} for {}, following etcd's tuning guide (1 RTT and 10 RTTs): {}. "
-                           "{}",
+        return fmt::format("Use {} for {}, following etcd's defaults and its tuning guide (at "
+                           "least 1 RTT and 10 RTTs): {}. {}",
                            timers,
                            question.name,
                            Replaced(best),

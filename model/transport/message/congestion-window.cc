@@ -12,6 +12,9 @@ namespace
 
 constexpr double CUBIC_SCALE = 0.4; //!< C, RFC 9438 section 5
 constexpr double CUBIC_BETA = 0.7;
+/// When an epoch begins, the curve's distance from its plateau is a whole number. This keeps the last bit
+/// of std::cbrt, which differs between C libraries, from rounding it down.
+constexpr double ROUNDING_SEGMENTS = 1e-9;
 // Bounds of CongestionWindow::Price (Linux net/ipv4/tcp_cubic.c: bictcp_update).
 constexpr std::uint64_t FASTEST = 2;
 constexpr std::uint64_t SLOWEST_AT_FIRST = 20; //!< until a loss was repaired without a timeout
@@ -106,7 +109,8 @@ CongestionWindow::Cubic(std::uint64_t segments, Duration now)
         m_plateauTime = std::cbrt(static_cast<double>(m_origin - window) / CUBIC_SCALE);
     }
     const double time = ToSeconds(now - m_epoch) - m_plateauTime;
-    const auto distance = static_cast<std::uint64_t>(CUBIC_SCALE * std::abs(time * time * time));
+    const auto distance =
+        static_cast<std::uint64_t>(CUBIC_SCALE * std::abs(time * time * time) + ROUNDING_SEGMENTS);
     const auto target = time < 0 ? m_origin - distance : m_origin + distance;
     m_credit += segments;
     for (auto price = Price(target); m_credit >= price; price = Price(target))

@@ -249,6 +249,7 @@ MessageStream::Die()
     m_queue.clear();
     m_queued = 0;
     m_unnoticed.clear();
+    m_lostAgain.clear();
     m_lost.clear();
     m_lostBytes = 0;
     m_early.clear();

@@ -43,7 +43,7 @@ MessageStream::KeepLost(const MessageBurstPtr& burst)
         burst->hop = 0;
         m_lostBytes += burst->end - burst->start;
         burst->from = nullptr; // The stream owns the burst, which must not own the stream.
-        m_unnoticed.emplace(burst->start, burst);
+        (burst->again ? m_lostAgain : m_unnoticed).emplace(burst->start, burst);
     }
     ArmTimer();
     if (m_peer != nullptr)
@@ -113,20 +113,13 @@ MessageStream::HolesReported(std::uint64_t upTo)
         return;
     }
     Settle(Now());
-    bool any = false;
-    for (auto next = m_unnoticed.begin(); next != m_unnoticed.end() && next->first < upTo;)
-    {
-        const auto each = next++;
-        if (!each->second->again) // Only a timeout shows the loss of a retransmission.
-        {
-            m_lost.insert(m_unnoticed.extract(each));
-            any = true;
-        }
-    }
-    if (!any)
+    const auto end = m_unnoticed.lower_bound(upTo);
+    if (end == m_unnoticed.begin())
     {
         return;
     }
+    m_lost.insert(m_unnoticed.begin(), end);
+    m_unnoticed.erase(m_unnoticed.begin(), end);
     if (m_acknowledged >= m_recoveryEnd)
     {
         m_recoveryEnd = m_next;
@@ -212,6 +205,7 @@ MessageStream::TimedOut()
     m_recoveryEnd = m_next;
     m_fastRecovery = false;
     m_lost.merge(m_unnoticed);
+    m_lost.merge(m_lostAgain);
     for (auto& [start, burst] : m_lost)
     {
         burst->again = false;

@@ -215,8 +215,9 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     bool m_waking = false;
 
     LostBursts m_unnoticed;          //!< Lost, which the sender has yet to learn.
+    LostBursts m_lostAgain;          //!< Lost retransmissions, which only a timeout shows.
     LostBursts m_lost;               //!< Known to be lost, and not yet sent again.
-    std::uint64_t m_lostBytes = 0;   //!< Of both.
+    std::uint64_t m_lostBytes = 0;   //!< Of all three.
     std::uint64_t m_recoveryEnd = 0; //!< m_next when the window was last reduced
     bool m_fastRecovery = false;     //!< the window does not grow until m_recoveryEnd
     std::uint32_t m_timeouts = 0;    //!< in a row

@@ -49,6 +49,19 @@ TEST(LogOutput, OfClustersWithoutACommonMemberIsRefused)
     EXPECT_THROW(EvidenceIn(log('a', 'b', 'c') + log('d', 'e', 'f')), SeveralClusters);
     EXPECT_EQ(EvidenceIn(log('a', 'b', 'c') + log('d', 'e', 'c')).listed.size(), 5U);
     EXPECT_EQ(EvidenceIn(log('a', 'b', 'a') + log('d', 'e', 'd')).listed.size(), 5U); // excerpts
+
+    const auto metrics = [](char self, char one, char other) {
+        constexpr auto RTT = "etcd_network_peer_round_trip_time_seconds_bucket";
+        return fmt::format("etcd_server_id{{server_id=\"{0}{0}01\"}} 1\n"
+                           "{3}{{To=\"{1}{1}01\",le=\"+Inf\"}} 4\n"
+                           "{3}{{To=\"{2}{2}01\",le=\"+Inf\"}} 4\n",
+                           self,
+                           one,
+                           other,
+                           RTT);
+    };
+    EXPECT_THROW(EvidenceIn(metrics('a', 'b', 'c') + log('d', 'e', 'f')), SeveralClusters);
+    EXPECT_NO_THROW(EvidenceIn(metrics('a', 'b', 'c') + log('b', 'a', 'c')));
 }
 
 TEST(LogOutput, OfSingleMembersIsToldApartByTheClusterId)
