@@ -84,6 +84,23 @@ class Documents(Comparing):
         self.assertEqual(self.scenario()["workload"], scenario["workload"])
         self.assertIn("30", self.texts("#site-trips b"))
 
+    def test_a_pasted_cluster_is_saved_and_stays_whole_when_its_table_grows(self):
+        scenario = {"topology": {"members": ["x", "y", "z"], "sites": {"a": ["x", "api"], "b": ["y"], "c": ["z"]}},
+                    "default_link": {"rtt": "1ms"}, "leader": "z",
+                    "links": {"a-b": {"rtt": "8ms"}, "a-c": {"rtt": "24ms", "loss": "1%"}, "b-c": {"rtt": "28ms"}}}
+        self.open()
+        self.change(self.paste, json.dumps(scenario))
+        self.visit()
+        self.assertEqual(self.scenario(), scenario)
+        self.tab("sites")
+        self.press("#own-table")
+        self.find("#csv").clear()
+        self.find("#csv").send_keys("c,d,9\nb,d,5\na,d,4\nb,c,28\na,c,24\na,b,8")
+        self.wait(lambda: "between c and b" in self.text("#read") and "4 sites" in self.text("#read"))
+        self.press("#use")
+        self.wait(lambda: self.texts(".elsewhere") == ["d"])
+        self.assertEqual(self.scenario(), scenario)
+
     def test_share_waits_for_a_pending_edit(self):
         self.open()
         self.browser.execute_script("navigator.clipboard.writeText = async (text) => { window.copied = text; }")

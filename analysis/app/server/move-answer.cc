@@ -200,13 +200,15 @@ KeepSettings(MovedCluster& moved, const Json& written)
         }
     }
     auto faults = Json::array();
+    int number = 0;
     for (const auto& fault : written.value("faults", Json()))
     {
+        ++number;
         faults.push_back(fault);
         if (!moved.Set("faults", faults))
         {
             faults.erase(faults.size() - 1);
-            moved.Drop("the fault " + fault.value("type", ""));
+            moved.Drop("fault " + std::to_string(number) + " (" + fault.value("type", "") + ")");
         }
     }
 }

@@ -105,7 +105,7 @@ TEST_F(WebRequests, AMovedClusterKeepsWhatIsValidInItsNewSites)
     EXPECT_EQ(scenario.at("workload"), cluster.at("workload"));
     EXPECT_EQ(scenario.at("faults"), Json::array({lossOf("a")}));
     EXPECT_EQ(moved.at("dropped"),
-              Json::array({"the fault site-loss", "the leader e3", "the link a-c"}));
+              Json::array({"fault 1 (site-loss)", "the leader e3", "the link a-c"}));
 }
 
 TEST_F(WebRequests, AMovedClustersNodesKeepTheirNamesLinksAndFaults)

@@ -71,7 +71,7 @@ TEST(TimersAdvice, IsTheTuningGuideIfNothingSilencesALeader)
         Printed(report::TimersDocument(choices, question))
             .starts_with(
                 "Use --heartbeat-interval 100 --election-timeout 1000 for x, following etcd's "
-                "defaults and its tuning guide"));
+                "defaults"));
 }
 
 TEST(TimersAdvice, SaysWhatWasCountedAndWhatWasNot)

@@ -71,6 +71,16 @@ export class Session {
     return this.act(async () => this.leaveFor(await this.opener.open(link, this.home), link.at === undefined));
   }
 
+  /** Goes to a new document of the user's own input. No link or example has that, so it is saved before any edit. */
+  take(input: Link): Promise<boolean> {
+    return this.act(async () => {
+      const opened = await this.opener.open(input, this.home);
+      const saved = this.works.read(opened.key);
+      if (saved) this.works.put(opened.key, saved, true);
+      await this.leaveFor(opened, true);
+    });
+  }
+
   /** Goes to one of the user's saved documents. */
   resume(key: string): Promise<boolean> {
     return this.act(async () => this.leaveFor(await this.opener.open({}, key), true));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The saved documents, each under a key, and their undo histories.
 //
-// The browser tab keeps every document that it has opened. From its first edit on, a document is also saved in the
-// browser, unless it is a lesson's scene. Nothing holds a copy: each edit starts from what is saved, so two browser
-// tabs can work on one document.
+// The browser tab keeps every document that it has opened. The user's own input, and any other document from its first
+// edit on, is also saved in the browser, unless it is a lesson's scene. Nothing holds a copy: each edit starts from
+// what is saved, so two browser tabs can work on one document.
 import type { Route } from "./route";
 import { inBrowser, inTab } from "./storage";
 import type { Work } from "./work";

@@ -103,7 +103,7 @@ export const showEvidence = (ask: Ask, session: Session): Reader => {
   press("open-cluster", () => {
     if (scenario === undefined) return;
     dialog.close();
-    session.open({ scenario });
+    session.take({ scenario });
   });
   return { dialog, take };
 };

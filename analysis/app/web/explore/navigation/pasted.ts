@@ -20,7 +20,7 @@ export const takePasted = (ask: Ask, session: Session, table: Reader, evidence: 
     const { kind } = await ask<{ kind: "scenario" | "table" | "evidence" }>("recognize", {
       text: text.slice(0, RECOGNIZED_CHARACTERS),
     });
-    if (kind === "scenario") await session.open({ scenario: text });
+    if (kind === "scenario") await session.take({ scenario: text });
     else ({ table, evidence })[kind].take(inputs);
   };
   document.addEventListener("paste", (event) => {

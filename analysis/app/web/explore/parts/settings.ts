@@ -116,7 +116,7 @@ const showText = (session: Session) => {
   press("save", () => fileLink(fileName(), `${text.value.trimEnd()}\n`).click());
   onPicked("open", "file", async ([file]) => {
     const scenario = await textOf(file);
-    await (state.lab ? take(scenario) : session.open({ scenario }));
+    await (state.lab ? take(scenario) : session.take({ scenario }));
   });
 };
 

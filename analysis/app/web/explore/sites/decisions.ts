@@ -50,6 +50,24 @@ export const withPlacement = async (
   return { ...withEditedCluster(work, scenario), sites, places: undefined, title: undefined };
 };
 
+/**
+ * The document with another table. Its cluster moves to the best placement only if the table lacks one of its sites.
+ * @param members their sites
+ */
+export const withTable = async (
+  adviser: Adviser,
+  work: Work,
+  question: AdviceQuestion,
+  members?: string[],
+): Promise<Work> => {
+  const { table } = await adviser.quickly(question);
+  if (!members?.every((site) => table.sites.includes(site))) return withPlacement(adviser, work, question);
+  const asked = { ...question, placed: members };
+  const hasItsMembers = (site: Site) => site.members.length === members.filter((name) => name === site.name).length;
+  const own = choicesOf(await adviser.quickly(asked)).find(({ sites }) => sites.every(hasItsMembers));
+  return withPlacement(adviser, work, asked, own?.name);
+};
+
 export class Decisions {
   constructor(
     private readonly session: Session,

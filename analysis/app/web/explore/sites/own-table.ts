@@ -8,7 +8,7 @@ import type { Reader } from "../core/reader";
 import { ms } from "../../shared/story/words";
 import type { Advice, AdviceQuestion } from "../../shared/run/advice";
 import type { Adviser } from "./adviser";
-import { withPlacement } from "./decisions";
+import { withTable } from "./decisions";
 import { pairsOf } from "./layout";
 import type { Example } from "./tables";
 
@@ -57,6 +57,7 @@ export const showOwnTable = (session: Session, adviser: Adviser, examples: Examp
   };
   const open = (question: Partial<AdviceQuestion> = {}, edits = false) => {
     [base, isEdit] = [question, edits];
+    write(find("use"), edits ? "Use these RTTs" : "Find the best placement");
     text.value = question.table ?? "";
     price.value = String(question.price_per_gb ?? "");
     if (!dialog.open) dialog.showModal();
@@ -76,10 +77,11 @@ export const showOwnTable = (session: Session, adviser: Adviser, examples: Examp
     const sites = await reading;
     if (!sites) return;
     dialog.close();
+    const members = isEdit ? state.placement?.members : undefined;
     // A lecture keeps its notes next to the audience's table.
     if (isEdit || state.route.lecture)
-      session.edit((work) => withPlacement(adviser, work, sites), { view: "sites", at: 0 });
-    else session.open({ sites });
+      session.edit((work) => withTable(adviser, work, sites, members), { view: "sites", at: 0 });
+    else session.take({ sites });
   });
   onPicked("open-table", "table-file", async ([file]) => open({ table: await textOf(file) }));
   return { dialog, take: ([{ text: table }]) => open({ table }) };
