@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Checks that clients saw one store that handles one request after the other.
+//
+// Revisions must be consistent with the order of the requests in time. A write that timed out may or may
+// not have taken effect, so each key with such a write is searched as Porcupine does it (key-search.h).
 #pragma once
 
 #include "analysis/check/key-search.h"

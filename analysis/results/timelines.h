@@ -3,7 +3,7 @@
 //
 // There are three kinds of timeline, and each implies the one before it: a quorum can communicate, a
 // leader can commit, and an API server or a group of kubelets can reach that leader. They do not
-// depend on the load. docs/reference/results.md defines them, and TimelineObserver records them.
+// depend on the load. docs/concepts/faults.md defines them, and TimelineObserver records them.
 #pragma once
 
 #include "analysis/results/outcomes.h"

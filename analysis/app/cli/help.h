@@ -36,7 +36,7 @@ extern const std::string_view RTT_TABLE_FORMAT;
 /// or a|b for choices, which shell completion also uses.
 CLI::App* AddCommand(CLI::App& parent, CommandHelp help);
 
-/// Give the program its own help, which lists its commands by their groups.
+/// Give the program its own help, which lists the main commands, or all of them by their groups.
 void SetProgramHelp(CLI::App& app);
 
 /// The type name of an option without CLI11's additions; empty for a flag.

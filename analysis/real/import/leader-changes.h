@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // How often a cluster's leader changed, by its members' etcd_server_leader_changes_seen_total.
+//
+// The counters can disagree, because one restarts with its process, and also rises when its member loses
+// the leader and finds the same one again. The result is the lowest count among the members that started
+// first, without the first leader of each process. Without start times, it is the count that a majority
+// reaches. A member that counts far more has a problem of its own.
 #pragma once
 
 #include "analysis/real/import/evidence.h"

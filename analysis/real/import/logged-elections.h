@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // The elections in the members' logs, and what caused each.
+//
+// An election is followed through the logs by its Raft term, so the members' clocks need not agree.
 #pragma once
 
 #include "analysis/real/import/evidence.h"

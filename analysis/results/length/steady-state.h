@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Measures the steady state of a run: its throughput, how precise its statistics are, and what is in the way.
+//
+// Consecutive requests are correlated, so confidence intervals come from 20 batch means. That method is
+// optimistic, so the intervals of random runs are doubled. Throughput follows from Little's law in a closed
+// loop, and is the arrival rate in an open loop. With failed requests, faults, Kubernetes or a changing
+// network, it is the sum of the API servers' rates of successful responses.
 #pragma once
 
 #include "analysis/results/length/overload.h"

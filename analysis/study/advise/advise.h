@@ -1,5 +1,11 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // Finds the best of several clusters: first by formula, then by simulation.
+//
+// Choices that keep a quorum and an API server after more site losses rank first, and the latency formula
+// ranks these. Of a large table, about 1,000 candidates are preselected by RTT. The best few are simulated
+// with every leader and three seeds, and tie unless their difference matters. The loss of each site of the
+// best is then simulated as in a review, and once more with a Kubernetes control plane whose leases the
+// lost site holds.
 #pragma once
 
 #include "analysis/study/advise/alternatives.h"

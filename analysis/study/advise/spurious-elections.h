@@ -1,5 +1,14 @@
 // SPDX-License-Identifier: GPL-2.0-only
 // How often a live leader is replaced, because its links or its disk keep its heartbeats back.
+//
+// Such elections are too rare to count, so they are forecast from the gaps in which followers receive
+// nothing. For links, a simulation drops 10 % of the packets to followers, and each gap is weighted by its
+// probability under the real loss rate. For disks and CPUs, a minute of the workload shows how often the
+// leader calls fsync and how long CPU work delays its messages, and the disk's distribution gives the
+// frequency of long fsyncs.
+//
+// A follower draws its timeout once per term, so spurious elections stop once all followers have drawn long
+// ones. The monthly forecast starts from newly drawn timeouts.
 #pragma once
 
 #include "analysis/study/batch/simulator.h"

@@ -2,7 +2,7 @@
 // The one comparison: of two variants in one metric, and in all primary metrics together.
 //
 // A variant wins only if it is better in some primary metric and worse in none. Metrics are never weighed
-// against each other. docs/reference/metrics.md has the definitions.
+// against each other. docs/concepts/comparisons.md has the definitions.
 #pragma once
 
 #include "analysis/study/metrics/paired-interval.h"
