@@ -176,11 +176,13 @@ EtcdRequestOf(const AnsweredCall& call,
     const auto bytes = [](std::int64_t told) {
         return static_cast<std::uint32_t>(std::max<std::int64_t>(told, 0));
     };
+    // The record holds only views, and the text of a Symbol outlives it.
+    const auto name = [](Symbol text) -> std::string_view { return text; };
     return {.start = start - trip / 2,
             .end = start + call.took + trip / 2,
-            .rpc = call.method,
-            .kind = KindOfCall(call, IsBare(key, type)),
-            .resource = type == nullptr ? "" : type->resource,
+            .rpc = name(call.method),
+            .kind = name(KindOfCall(call, IsBare(key, type))),
+            .resource = type == nullptr ? "" : name(type->resource),
             .origin = cause == asked.end() ? "control plane" : cause->component,
             .member = "",
             .outcome = call.responseBytes == 0 ? "failed" : "ok",

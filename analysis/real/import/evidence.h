@@ -160,8 +160,8 @@ struct ClusterEvidence
     std::vector<PingResult> pings = {};           //!< Those that --ping did not assign to a link.
     std::vector<ListedMember> listed = {};        //!< Each has an ID and a name of its own.
     std::vector<ImportedLog> logs = {};
-    std::map<std::uint64_t, std::uint64_t> clusterOf =
-        {}; //!< By a member's ID, where its log shows both IDs.
+    /// The cluster's ID by the member's ID, where a log shows both.
+    std::map<std::uint64_t, std::uint64_t> clusterOf = {};
     EtcdSettings settings = {};
     std::optional<PerfCheck> perf = {};
     std::uint64_t slowApplies = 0; //!< In the logs.
