@@ -15,6 +15,7 @@
 #include "analysis/results/summary.h"
 #include "analysis/results/warnings/warnings.h"
 #include "analysis/run/run-scenario.h"
+#include "analysis/study/change/change.h"
 #include "analysis/study/lab/labs.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "analysis/yaml/short-scenario.h"
@@ -108,6 +109,22 @@ RunsFor(PageWatch& watch)
     }};
 }
 
+/// An open loop whose length the user left open must not end before the last fault does.
+Scenario
+PlayedScenarioOf(const nlohmann::json& question)
+{
+    auto scenario = WrittenScenarioOf(question);
+    auto& load = scenario.workload;
+    const auto last = scenario.LastScheduledEvent();
+    if (!scenario.kubernetes && scenario.AutomaticLengths().count &&
+        static_cast<double>(load.count) < load.rate * ToSeconds(last))
+    {
+        load.count = std::max(load.count, study::CountToOutlast(scenario, last));
+    }
+    scenario.automatic.reset();
+    return scenario;
+}
+
 } // namespace
 
 OrderedJson
@@ -120,7 +137,7 @@ SimulateAnswer(const nlohmann::json& question, PageWatch& watch)
 OrderedJson
 HistoryAnswer(const nlohmann::json& question, PageWatch& watch)
 {
-    const auto scenario = ScenarioOf(question);
+    const auto scenario = PlayedScenarioOf(question);
     RunLog log;
     log.limit = {.from = WindowFrom(question)};
     unsigned parts = 0;

@@ -194,6 +194,16 @@ TEST_F(ToldHistory, OfAKilledLeader)
     EXPECT_EQ(m_told, Answer("simulate", Question(faults, {})));
 }
 
+// 25 requests per second until 10 s after the fault has ended at 19 s, after 30 of the warm-up.
+TEST_F(ToldHistory, HasRequestsDuringALateFault)
+{
+    const auto* scenario = R"({"default_link": {"rtt": "1ms"}, "leader": "e1",
+        "workload": {"rate": "25/s"},
+        "faults": [{"at": "16s", "type": "pause", "target": "e2", "for": "3s"}]})";
+    const auto told = Answer("history", {{"scenario", scenario}});
+    EXPECT_EQ(told.at("history").at("requests").size(), 30U + 25 * 29);
+}
+
 TEST_F(ToldHistory, OfALogThatIsOverwritten)
 {
     Tell(R"([{"at": "900ms", "type": "partition", "groups": [["e1", "e3"], ["e2"]],
