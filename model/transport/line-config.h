@@ -8,6 +8,7 @@
 
 #include <array>
 #include <cstdint>
+#include <limits>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,17 @@ struct LineConfig
     /// Whether it is an interface that a node has by default. That is as fast as the node's fastest link,
     /// and sends a packet while the link does, so it adds only the wait for other packets.
     bool isDefaultInterface = false;
+
+    /// The packets that wait in a direction before further ones are dropped. A default interface with
+    /// a slow link or a stated queue stands for a bottleneck on the way. Any other is the node's own
+    /// card, and loses nothing that the node sends: Linux holds TCP's segments back in their sockets
+    /// instead (net/ipv4/tcp_output.c: tcp_small_queue_check).
+    std::uint64_t QueueLength(std::size_t direction) const
+    {
+        const bool isOwnCard = isDefaultInterface && !link.queue && link.rate >= DEFAULT_LINK_RATE;
+        return isOwnCard && direction == 0 ? std::numeric_limits<std::uint32_t>::max()
+                                           : link.QueueLength();
+    }
 };
 
 enum class TrafficClass : std::uint8_t

@@ -197,6 +197,17 @@ TEST_F(Invariance, ALeadersInterfaceLimitsALargeCluster)
               1500);
 }
 
+// Six windows of several MB exceed the 15 MB of a link's queue. Values of 256 KiB give an eighth of 611 a second.
+TEST_F(Invariance, ALeadersOwnInterfaceDropsNothing)
+{
+    const auto run = Json("run nic.yaml --set workload.count=600 --set workload.value_size=256KiB");
+    EXPECT_EQ(run["transport"], "message");
+    EXPECT_NEAR(run["throughput_per_s"], 611 / 8.0, 4);
+    const auto& line = run["lines"][run["leader"].get<std::string>() + ":out"]["all"];
+    EXPECT_GT(line["max_queue_ms"], 15e6 * 8 / 1e9 * 1000);
+    EXPECT_EQ(line["dropped"], 0);
+}
+
 // 10240 packets at 1 Gbit/s are 102 at 10 Mbit/s. Twice the rate overflows them.
 TEST_F(Invariance, ACongestedLinkHasAShortQueueAndGetsPackets)
 {

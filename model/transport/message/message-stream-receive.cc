@@ -60,9 +60,10 @@ MessageStream::ReceiveEarly(MessageBurst& burst, MessageStream& sender)
     m_duplicates += burst.packets;
     const auto now = Now();
     const auto arrival = PassAcknowledgements(burst.packets, now);
-    if (arrival && m_acknowledgeAt >= Duration(0))
+    if (arrival)
     {
-        // These leave at once, and take the delayed acknowledgement along.
+        // These leave at once, and take the delayed acknowledgement along. Each makes room in the
+        // sender's window (RFC 3042).
         m_acknowledgeAt = Duration(-1);
         m_unacknowledged = 0;
         sender.ExpectAcknowledgement(*arrival, m_received);
@@ -249,7 +250,6 @@ MessageStream::Die()
     m_queue.clear();
     m_queued = 0;
     m_unnoticed.clear();
-    m_lostAgain.clear();
     m_lost.clear();
     m_lostBytes = 0;
     m_early.clear();

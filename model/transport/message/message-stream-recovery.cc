@@ -41,9 +41,8 @@ MessageStream::KeepLost(const MessageBurstPtr& burst)
     if (!burst->repetition)
     {
         burst->hop = 0;
-        m_lostBytes += burst->end - burst->start;
         burst->from = nullptr; // The stream owns the burst, which must not own the stream.
-        (burst->again ? m_lostAgain : m_unnoticed).emplace(burst->start, burst);
+        m_unnoticed.emplace(burst->again ? m_next : burst->start, burst);
     }
     ArmTimer();
     if (m_peer != nullptr)
@@ -104,6 +103,24 @@ MessageStream::JoinNext(LostBursts::iterator first)
     }
 }
 
+/// Take note of the losses that the data before a place show. @return whether there are any
+bool
+MessageStream::NoticeLosses(std::uint64_t upTo)
+{
+    const auto shown = std::ranges::subrange(m_unnoticed.begin(), m_unnoticed.lower_bound(upTo));
+    if (shown.empty())
+    {
+        return false;
+    }
+    for (const auto& [place, burst] : shown)
+    {
+        m_lost.emplace(burst->start, burst);
+        m_lostBytes += burst->end - burst->start;
+    }
+    m_unnoticed.erase(shown.begin(), shown.end());
+    return true;
+}
+
 /// Acknowledgements of segments behind a hole have come.
 void
 MessageStream::HolesReported(std::uint64_t upTo)
@@ -113,13 +130,10 @@ MessageStream::HolesReported(std::uint64_t upTo)
         return;
     }
     Settle(Now());
-    const auto end = m_unnoticed.lower_bound(upTo);
-    if (end == m_unnoticed.begin())
+    if (!NoticeLosses(upTo))
     {
         return;
     }
-    m_lost.insert(m_unnoticed.begin(), end);
-    m_unnoticed.erase(m_unnoticed.begin(), end);
     if (m_acknowledged >= m_recoveryEnd)
     {
         m_recoveryEnd = m_next;
@@ -204,12 +218,7 @@ MessageStream::TimedOut()
     m_window.TimedOut();
     m_recoveryEnd = m_next;
     m_fastRecovery = false;
-    m_lost.merge(m_unnoticed);
-    m_lost.merge(m_lostAgain);
-    for (auto& [start, burst] : m_lost)
-    {
-        burst->again = false;
-    }
+    NoticeLosses(m_next + 1);
     if (m_lost.empty() || m_lost.begin()->first > m_acknowledged)
     {
         m_blocked = m_blocked || !m_lost.empty(); // its acknowledgement releases what is lost

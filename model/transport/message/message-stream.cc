@@ -177,11 +177,12 @@ MessageStream::TrySend()
     }
 }
 
-/// Bytes on the way (RFC 6675: pipe). The sender learns at once what has arrived early.
+/// Bytes on the way (RFC 6675: pipe), with the losses that the sender has not noticed. It learns at once
+/// what has arrived early.
 std::uint64_t
 MessageStream::Flight() const
 {
-    const auto early = m_lostBytes == 0 || m_peer == nullptr ? 0 : m_peer->m_earlyBytes;
+    const auto early = m_peer == nullptr ? 0 : m_peer->m_earlyBytes;
     const auto gone = m_lostBytes + early;
     const auto sent = m_next - m_acknowledged;
     return sent > gone ? sent - gone : 0;

@@ -47,7 +47,8 @@ struct MessageContext
  * after a single one. That timer is no event either: SettleDelayed makes up for it later.
  *
  * The sender keeps a lost burst. It learns of the loss from acknowledgements of three later
- * segments, or by its timeout. A timer runs only after a loss.
+ * segments, or by its timeout. Segments that follow a retransmission show its loss too, as with
+ * Linux's RACK (RFC 8985). A timer runs only after a loss.
  */
 class MessageStream final : public ByteStream, public std::enable_shared_from_this<MessageStream>
 {
@@ -164,6 +165,7 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     void Resend(bool force);
     void JoinNext(LostBursts::iterator first);
     void HolesReported(std::uint64_t upTo);
+    bool NoticeLosses(std::uint64_t upTo);
     void ArmTimer();
     Duration Deadline() const;
     void TimerExpired();
@@ -214,10 +216,10 @@ class MessageStream final : public ByteStream, public std::enable_shared_from_th
     // once it is dead.
     bool m_waking = false;
 
-    LostBursts m_unnoticed;          //!< Lost, which the sender has yet to learn.
-    LostBursts m_lostAgain;          //!< Lost retransmissions, which only a timeout shows.
+    /// Lost, which the sender has yet to learn, by the place from which on arriving data show it.
+    std::multimap<std::uint64_t, MessageBurstPtr> m_unnoticed;
     LostBursts m_lost;               //!< Known to be lost, and not yet sent again.
-    std::uint64_t m_lostBytes = 0;   //!< Of all three.
+    std::uint64_t m_lostBytes = 0;   //!< Of m_lost.
     std::uint64_t m_recoveryEnd = 0; //!< m_next when the window was last reduced
     bool m_fastRecovery = false;     //!< the window does not grow until m_recoveryEnd
     std::uint32_t m_timeouts = 0;    //!< in a row

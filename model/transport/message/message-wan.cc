@@ -23,8 +23,7 @@ constexpr std::uint32_t ACKNOWLEDGEMENT = 52; //!< IP 20, TCP 20, timestamps 12
 
 MessageLink::MessageLink(NodePair names, const LinkConfig& settings)
     : Link(std::move(names), settings),
-      m_random(ns3::Create<RandomStream>()),
-      m_queueLength(config.QueueLength())
+      m_random(ns3::Create<RandomStream>())
 {
     for (const std::size_t end : {0, 1})
     {
@@ -34,6 +33,7 @@ MessageLink::MessageLink(NodePair names, const LinkConfig& settings)
         direction.loss = config.loss.value;
         direction.losses = PacketLoss(config.lossBurst);
         direction.rate = config.rate.bitsPerSecond;
+        direction.queueLength = config.QueueLength();
         direction.random = ns3::Create<RandomStream>();
     }
     m_jitters = DistributionRegistry::Make(config.jitterDistribution);
@@ -155,8 +155,8 @@ MessageLink::Room(const Direction& direction, const Packets& packets, Duration n
     const auto queued =
         static_cast<std::uint64_t>(static_cast<double>((direction.free - now).count()) *
                                    static_cast<double>(direction.rate) / (8e9 * FULL_PACKET));
-    return static_cast<std::uint32_t>(
-        std::min<std::uint64_t>(packets.count, m_queueLength - std::min(queued, m_queueLength)));
+    const auto room = direction.queueLength - std::min(queued, direction.queueLength);
+    return static_cast<std::uint32_t>(std::min<std::uint64_t>(packets.count, room));
 }
 
 inline void
@@ -292,21 +292,25 @@ MessageLink::QueueAcknowledgements(
 }
 
 void
-MessageLink::MakeLine(std::array<LineMeter, 2>& meters, bool isDefaultInterface)
+MessageLink::MakeLine(const LineConfig& line, std::array<LineMeter, 2>& meters)
 {
-    m_isDefaultInterface = isDefaultInterface;
+    m_isDefaultInterface = line.isDefaultInterface;
     m_meters = &meters;
+    for (const std::size_t end : {0, 1})
+    {
+        m_directions[end].queueLength = line.QueueLength(end);
+    }
 }
 
 MessageLine::MessageLine(const LineConfig& settings)
     : Line(settings),
-      link(settings.ends, {.rate = settings.link.rate, .queue = settings.link.queue})
+      link(settings.ends, {.rate = settings.link.rate})
 {
     if (settings.link.queueDiscipline != DROP_TAIL)
     {
         throw std::invalid_argument("the transport \"message\" has only drop-tail queues");
     }
-    link.MakeLine(meters, settings.isDefaultInterface);
+    link.MakeLine(settings, meters);
 }
 
 void

@@ -77,7 +77,7 @@ class MessageLink : public Link
                                    TrafficClass traffic);
 
     /// Make it the link of a line, which has no delay. The meters must outlive it.
-    void MakeLine(std::array<LineMeter, 2>& meters, bool isDefaultInterface);
+    void MakeLine(const LineConfig& line, std::array<LineMeter, 2>& meters);
 
     bool IsLine() const
     {
@@ -103,10 +103,11 @@ class MessageLink : public Link
         double loss = 0;
         PacketLoss losses;
         std::uint64_t rate = 0;
-        Duration free{0};        //!< when the device has sent all that it has
-        Duration lastArrival{0}; //!< of the last packet sent
-        Duration longestRun{0};  //!< Of a default interface: its longest transmission so far.
-        Duration changed{0};     //!< when `down` last changed
+        std::uint64_t queueLength = 0; //!< Packets.
+        Duration free{0};              //!< when the device has sent all that it has
+        Duration lastArrival{0};       //!< of the last packet sent
+        Duration longestRun{0};        //!< Of a default interface: its longest transmission so far.
+        Duration changed{0};           //!< when `down` last changed
         bool down = false;
         LinkCount count;
         std::uint64_t lostByChance = 0;
@@ -128,7 +129,6 @@ class MessageLink : public Link
     std::array<LineMeter, 2>* m_meters = nullptr;
     bool m_isDefaultInterface = false;
     bool m_hasOverflowed = false;
-    std::uint64_t m_queueLength; //!< Packets.
 };
 
 /// A line with a drop-tail queue. It is a hop of its own in a path.

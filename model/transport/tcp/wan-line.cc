@@ -86,9 +86,10 @@ LinePacket::LinePacket(const ns3::Ptr<ns3::Packet>& packet)
         isSnapshot ? TrafficClass::SNAPSHOTS : TrafficClassOf(std::min(portAt(8), portAt(10)));
 }
 
-Transmitter::Transmitter(const LineConfig& config, LineMeter& meter)
+Transmitter::Transmitter(const LineConfig& config, std::size_t direction, LineMeter& meter)
     : rate(config.link.rate),
       m_config(config),
+      m_queueLength(config.QueueLength(direction)),
       m_meter(meter)
 {
 }
@@ -112,7 +113,7 @@ Transmitter::Send(const ns3::Ptr<LinePacket>& packet)
     if (!m_queue)
     {
         using Item = ns3::Ptr<const ns3::QueueDiscItem>;
-        m_queue = MakeQueueDisc(m_config.link.queueDiscipline, m_config.link.QueueLength());
+        m_queue = MakeQueueDisc(m_config.link.queueDiscipline, m_queueLength);
         m_queue->TraceConnectWithoutContext(
             "Drop", ns3::Callback<void, Item>([this](Item item) {
                 m_meter.Drop(static_cast<const LinePacket&>(*item).traffic, 1, Now());
@@ -161,7 +162,7 @@ Transmitter::Transmit(LinePacket& packet, Duration queued)
 
 WanLine::WanLine(const LineConfig& settings)
     : Line(settings),
-      transmitters{{{config, meters[0]}, {config, meters[1]}}}
+      transmitters{{{config, 0, meters[0]}, {config, 1, meters[1]}}}
 {
 }
 

@@ -49,7 +49,7 @@ class LinePacket : public ns3::QueueDiscItem
 class Transmitter
 {
   public:
-    Transmitter(const LineConfig& config, LineMeter& meter);
+    Transmitter(const LineConfig& config, std::size_t direction, LineMeter& meter);
     ~Transmitter();
     Transmitter(const Transmitter&) = delete;
     Transmitter& operator=(const Transmitter&) = delete;
@@ -63,6 +63,7 @@ class Transmitter
     void SendNextWhenFree();
 
     const LineConfig& m_config;
+    std::uint64_t m_queueLength; //!< Packets.
     LineMeter& m_meter;
     ns3::Ptr<ns3::QueueDisc> m_queue; //!< nullptr until a packet has to wait.
     Duration m_free{0};               //!< When the current transmission ends.

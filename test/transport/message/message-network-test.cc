@@ -111,6 +111,38 @@ TEST_F(MessageNetworkTest, ALossIsRepairedAfterTheRoundTripTimeAndTheMinimumRto)
     EXPECT_NEAR(Milliseconds(When(atServer, 1) - start), 350, 1.01);
 }
 
+TEST_F(MessageNetworkTest, LaterDataShowThatARetransmissionWasLost)
+{
+    JoinTwo(Link(50ms));
+    Open("a", "b");
+    const auto start = Now();
+    for (const auto down : {0ms, 105ms})
+    {
+        At(down, [this] { wan.GetLink("a", "b").SetDown(0, true); });
+        At(down + 8ms, [this] { wan.GetLink("a", "b").SetDown(0, false); });
+    }
+    At(1ms, [this] { client->Send(Bytes(10, 1)); });
+    for (const auto time : {10ms, 10ms, 10ms, 120ms})
+    {
+        At(time, [this] { client->Send(Bytes(10, 2)); });
+    }
+    RunFor(5s);
+    // It is sent again at 10 + 100 and at 120 + 100 ms. Its timeout would come at 301 ms.
+    EXPECT_NEAR(Milliseconds(When(atServer, 1) - start), 220 + 50, 0.1);
+}
+
+TEST_F(MessageNetworkTest, LossesThatTheSenderHasNotNoticedFillItsWindow)
+{
+    JoinTwo(Link(50ms));
+    Open("a", "b");
+    auto& link = wan.GetLink("a", "b");
+    const auto before = link.GetCount(0).packets;
+    link.SetDown(0, true);
+    client->Send(Bytes(1'000'000, 1));
+    RunFor(250ms); // The timeout is 100 + 200 ms.
+    EXPECT_EQ(link.GetCount(0).packets - before, 10U) << "the initial window";
+}
+
 TEST_F(MessageNetworkTest, NaglesSecondWriteWaitsForTheDelayedAcknowledgement)
 {
     JoinTwo(Link(20ms));
