@@ -104,16 +104,25 @@ ClusterState::CanCommit(const EtcdMember& leader)
     Members following;
     for (const auto* member : m_capable)
     {
-        if (Follows(*member, leader) && CanTalk(leader, *member))
+        if (Follows(*member, leader) && CanTalk(leader, *member) &&
+            !LacksConnections(*member, leader) && !IsCatchingUp(*member, leader))
         {
-            const bool works =
-                FlowBetween(leader, *member) == Flow::WORKS && !IsCatchingUp(*member, leader);
-            m_awaited.insert(m_awaited.end(), works ? 0 : 1, {&leader, member});
-            following.insert(following.end(), works ? 1 : 0, member);
+            following.push_back(member);
         }
     }
     return leader.GetConfig().quorum.CanCommit(VotersReached(leader, following),
                                                raft.GetConfState().voters.size());
+}
+
+bool
+ClusterState::LacksConnections(const EtcdMember& member, const EtcdMember& leader)
+{
+    if (FlowBetween(leader, member) == Flow::WORKS)
+    {
+        return false;
+    }
+    m_awaited.push_back({&leader, &member});
+    return true;
 }
 
 /// A member acknowledges an entry, or responds to a write, only once it has all earlier entries.
@@ -129,6 +138,7 @@ ClusterState::IsCatchingUp(const EtcdMember& member, const EtcdMember& leader)
     missed = missed.value_or(leader.GetRaft().GetLog().GetCommitted());
     if (member.GetRaft().GetLog().GetCommitted() < *missed && &member != &leader)
     {
+        m_awaited.push_back({&leader, &member, *missed});
         return true;
     }
     m_behind.erase(behind);
@@ -157,9 +167,8 @@ ClusterState::LookAt(const EtcdMember& member)
     {
         return {.share = 0, .reason = DEAD_ENDPOINT, .mayRecover = !member.IsLearner()};
     }
-    if (FlowBetween(leader, member) != Flow::WORKS)
+    if (LacksConnections(member, leader))
     {
-        m_awaited.emplace_back(&leader, &member);
         return {.share = 0, .reason = CUT_OFF, .mayRecover = true};
     }
     if (!Follows(member, leader))
@@ -168,7 +177,6 @@ ClusterState::LookAt(const EtcdMember& member)
     }
     if (IsCatchingUp(member, leader))
     {
-        m_awaited.emplace_back(&leader, &member);
         return {.share = 0, .reason = DEAD_ENDPOINT, .mayRecover = true};
     }
     return member.IsOutOfSpace() ? Reach{0, NO_SPACE} : Reach();
@@ -219,8 +227,9 @@ ClusterState::Update(bool pathsChanged)
 bool
 ClusterState::HasAwaitedPeer()
 {
-    return std::ranges::any_of(m_awaited, [this](const auto& pair) {
-        return FlowBetween(*pair.first, *pair.second) == Flow::WORKS;
+    return std::ranges::any_of(m_awaited, [this](const Awaited& each) {
+        return FlowBetween(*each.leader, *each.member) == Flow::WORKS &&
+               each.member->GetRaft().GetLog().GetCommitted() >= each.committed;
     });
 }
 

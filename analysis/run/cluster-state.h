@@ -40,8 +40,8 @@ class ClusterState
         return m_leaders.size() > 1;
     }
 
-    /// Whether the connections work now between a leader and a member that had a path at the last
-    /// update, but whose connections did not work yet, or which was catching up.
+    /// Whether a member has got what it lacked at the last update: working connections to a leader
+    /// to which it had a path, or the entries that it had missed.
     bool HasAwaitedPeer();
 
     /// How many further members may fail, if the best connected ones fail first. Unset unless exactly
@@ -51,6 +51,13 @@ class ClusterState
   private:
     using Members = std::vector<const EtcdMember*>;
 
+    struct Awaited
+    {
+        const EtcdMember* leader;
+        const EtcdMember* member;
+        raft::Index committed = 0; //!< What its log must reach, if it is catching up.
+    };
+
     bool CanTalk(const EtcdMember& a, const EtcdMember& b) const;
     /// How many voters a member reaches, with itself; 0 if it is no voter.
     std::size_t VotersReached(const EtcdMember& member, const Members& among) const;
@@ -59,6 +66,8 @@ class ClusterState
     Flow FlowBetween(const EtcdMember& leader, const EtcdMember& member);
     Flow FlowOfMessages(const EtcdMember& from, const EtcdMember& to, PeerStreamType type);
     bool CanCommit(const EtcdMember& leader);
+    /// These two add the member to m_awaited if they return true.
+    bool LacksConnections(const EtcdMember& member, const EtcdMember& leader);
     bool IsCatchingUp(const EtcdMember& member, const EtcdMember& leader);
     Reach LookAt(const EtcdMember& member);
 
@@ -71,7 +80,7 @@ class ClusterState
     /// index of that moment, which its log must reach.
     std::map<std::string, std::optional<raft::Index>> m_behind;
     bool m_hasQuorum = false;
-    std::vector<std::pair<const EtcdMember*, const EtcdMember*>> m_awaited; //!< Leader and member.
+    std::vector<Awaited> m_awaited;
 };
 
 } // namespace etcdlab
