@@ -20,7 +20,7 @@ Scenario FirstScenario(std::vector<std::string> settings);
 /// is built in, but no files. @throws InputError
 Scenario WrittenScenarioOf(const nlohmann::json& question);
 
-/// The same with a fixed length, because a run that is played while it goes on cannot begin again.
+/// The same without automatic lengths, as the app shows and changes it.
 Scenario ScenarioOf(const nlohmann::json& question);
 
 /// Check that no setting, as `--set` takes it, names a file. @throws InputError

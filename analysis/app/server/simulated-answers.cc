@@ -15,7 +15,6 @@
 #include "analysis/results/summary.h"
 #include "analysis/results/warnings/warnings.h"
 #include "analysis/run/run-scenario.h"
-#include "analysis/study/change/change.h"
 #include "analysis/study/lab/labs.h"
 #include "analysis/study/simulator/run-logged.h"
 #include "analysis/yaml/short-scenario.h"
@@ -109,19 +108,14 @@ RunsFor(PageWatch& watch)
     }};
 }
 
-/// An open loop whose length the user left open must not end before the last fault does.
+/// Faults keep an automatic length, which shows all their consequences. The warm-up is fixed, because
+/// a run that is played while it goes on cannot begin again.
 Scenario
 PlayedScenarioOf(const nlohmann::json& question)
 {
     auto scenario = WrittenScenarioOf(question);
-    auto& load = scenario.workload;
-    const auto last = scenario.LastScheduledEvent();
-    if (!scenario.kubernetes && scenario.AutomaticLengths().count &&
-        static_cast<double>(load.count) < load.rate * ToSeconds(last))
-    {
-        load.count = std::max(load.count, study::CountToOutlast(scenario, last));
-    }
-    scenario.automatic.reset();
+    const bool settles = scenario.HasScheduledEvents() && scenario.AutomaticLengths().count;
+    scenario.automatic = settles ? std::optional(AutomaticConfig{.count = true}) : std::nullopt;
     return scenario;
 }
 
@@ -131,7 +125,7 @@ OrderedJson
 SimulateAnswer(const nlohmann::json& question, PageWatch& watch)
 {
     const auto soFar = [](const RunSoFar& run) { return MetricsSoFar(run, run.result()); };
-    return FiguresOf(RunScenario(ScenarioOf(question), {.look = watch.Look(soFar)}));
+    return FiguresOf(RunScenario(PlayedScenarioOf(question), {.look = watch.Look(soFar)}));
 }
 
 OrderedJson
@@ -178,7 +172,7 @@ HistoryAnswer(const nlohmann::json& question, PageWatch& watch)
 OrderedJson
 ResultsAnswer(const nlohmann::json& question, PageWatch& watch)
 {
-    const auto scenario = ScenarioOf(question);
+    const auto scenario = PlayedScenarioOf(question);
     OrderedJson files = {{"scenario.json", EffectiveScenario(scenario)}};
     try
     {
@@ -198,7 +192,7 @@ ResultsAnswer(const nlohmann::json& question, PageWatch& watch)
 OrderedJson
 FilmAnswer(const nlohmann::json& question, PageWatch& watch)
 {
-    const auto scenario = ScenarioOf(question);
+    const auto scenario = PlayedScenarioOf(question);
     const auto run = study::RunLogged(scenario, watch.Look());
     const auto& requests = run.result.requests;
     const auto nodes = scenario.Nodes();

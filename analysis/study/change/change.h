@@ -33,9 +33,6 @@ std::string ChangedScenario(const Document& layers,
                             NamingFiles files,
                             std::vector<std::string>* assumed = nullptr);
 
-/// The requests of each API server with which a run shows what follows a moment.
-std::uint64_t CountToOutlast(const Scenario& scenario, Duration moment);
-
 /// The list of changes in a command line's words: `crash member=e2 at=5s remove node=e3`.
 /// @throws InputError if the first word is not the name of a change
 nlohmann::json ChangesInWords(const std::vector<std::string>& words);

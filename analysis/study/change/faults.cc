@@ -2,7 +2,6 @@
 // Adds faults, changes their times, and makes the run long enough to show them.
 #include "analysis/closed-form/explain.h"
 #include "analysis/output/text.h"
-#include "analysis/study/change/change.h"
 #include "analysis/study/change/rules.h"
 #include "helper/scenario/dependent-defaults.h"
 #include "model/base/contains.h"
@@ -16,9 +15,6 @@ namespace etcdlab::study
 
 namespace
 {
-
-/// How long a run goes on after a fault, to show what follows it.
-constexpr std::chrono::seconds AFTERWARDS{10};
 
 /// The requests of one API server in a second. For a closed loop it is an estimate by formula.
 double
@@ -88,12 +84,17 @@ KeepLoad(nlohmann::json& written, const Scenario& scenario)
     written["workload"]["rate"] = FormatNumber(workload.rate, "/s");
 }
 
-/// Make the run long enough to show what follows a moment. It never becomes shorter, and what
-/// happens before its former end stays.
+/// Make the run long enough to show what follows a moment and its other events. It never becomes
+/// shorter, and what happens before its former end stays.
 void
 ExtendRunPast(nlohmann::json& written, const Scenario& scenario, Duration moment)
 {
     KeepLoad(written, scenario);
+    moment = std::max(moment, scenario.LastScheduledEvent());
+    constexpr std::chrono::seconds AFTERWARDS{10};
+    // These are numbers of requests, of all API servers together.
+    constexpr double MOST_AFTERWARDS = 2'000;
+    constexpr double MOST_IN_ALL = 100'000;
     if (scenario.kubernetes)
     {
         const Duration end = std::chrono::ceil<std::chrono::seconds>(moment + AFTERWARDS);
@@ -112,10 +113,18 @@ ExtendRunPast(nlohmann::json& written, const Scenario& scenario, Duration moment
         written["workload"]["duration"] = Format(std::max<Duration>(duration, moment + AFTERWARDS));
         return;
     }
-    const auto count = CountToOutlast(scenario, moment);
-    if (count > scenario.workload.count)
+    const auto clients = static_cast<double>(scenario.ClientNodes().size());
+    const double rate = ExpectedRequestRate(scenario);
+    // A closed loop waits for an election by itself. An open one must go on during it.
+    const double inElection =
+        scenario.workload.rate * 3 * ToSeconds(scenario.member.electionTimeout);
+    const double afterwards =
+        std::max(inElection, std::min(rate * ToSeconds(AFTERWARDS), MOST_AFTERWARDS / clients));
+    const double count =
+        std::ceil(std::min(rate * ToSeconds(moment) + afterwards, MOST_IN_ALL / clients));
+    if (count > static_cast<double>(scenario.workload.count))
     {
-        written["workload"]["count"] = count;
+        written["workload"]["count"] = static_cast<std::uint64_t>(count);
     }
 }
 
@@ -207,23 +216,6 @@ AppendFault(ScenarioDraft& draft,
 }
 
 } // namespace
-
-std::uint64_t
-CountToOutlast(const Scenario& scenario, Duration moment)
-{
-    // These are numbers of requests, of all API servers together.
-    constexpr double MOST_AFTERWARDS = 2'000;
-    constexpr double MOST_IN_ALL = 100'000;
-    const auto clients = static_cast<double>(scenario.ClientNodes().size());
-    const double rate = ExpectedRequestRate(scenario);
-    // A closed loop waits for an election by itself. An open one must go on during it.
-    const double inElection =
-        scenario.workload.rate * 3 * ToSeconds(scenario.member.electionTimeout);
-    const double afterwards =
-        std::max(inElection, std::min(rate * ToSeconds(AFTERWARDS), MOST_AFTERWARDS / clients));
-    return static_cast<std::uint64_t>(
-        std::ceil(std::min(rate * ToSeconds(moment) + afterwards, MOST_IN_ALL / clients)));
-}
 
 void
 InjectMemberFault(ScenarioDraft& draft, const ChangeRequest& change)

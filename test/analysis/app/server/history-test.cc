@@ -194,14 +194,18 @@ TEST_F(ToldHistory, OfAKilledLeader)
     EXPECT_EQ(m_told, Answer("simulate", Question(faults, {})));
 }
 
-// 25 requests per second until 10 s after the fault has ended at 19 s, after 30 of the warm-up.
-TEST_F(ToldHistory, HasRequestsDuringALateFault)
+TEST_F(ToldHistory, HasRequestsUntilALateFaultHasEnded)
 {
-    const auto* scenario = R"({"default_link": {"rtt": "1ms"}, "leader": "e1",
-        "workload": {"rate": "25/s"},
-        "faults": [{"at": "16s", "type": "pause", "target": "e2", "for": "3s"}]})";
-    const auto told = Answer("history", {{"scenario", scenario}});
-    EXPECT_EQ(told.at("history").at("requests").size(), 30U + 25 * 29);
+    for (const auto* load : {R"({"rate": "25/s"})", R"({"concurrency": 1, "think_time": "40ms"})"})
+    {
+        auto scenario = nlohmann::json::parse(R"({"default_link": {"rtt": "1ms"}, "leader": "e1",
+            "faults": [{"at": "16s", "type": "pause", "target": "e2", "for": "3s"}]})");
+        scenario["workload"] = nlohmann::json::parse(load);
+        auto told = Answer("history", {{"scenario", scenario.dump()}});
+        EXPECT_GT(told.at("history").at("requests").back().at("start"), 16'000 + 3'000) << load;
+        told.erase("history");
+        EXPECT_EQ(told, Answer("simulate", {{"scenario", scenario.dump()}})) << load;
+    }
 }
 
 TEST_F(ToldHistory, OfALogThatIsOverwritten)
