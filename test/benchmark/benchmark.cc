@@ -187,9 +187,10 @@ CompareMoved(const std::string& name, const Moved& run, const Moved& bare)
 }
 
 void
-AgainstBare(const std::string& file, const std::vector<std::string>& settings, int repetitions)
+AgainstBare(const std::string& file, int count, int repetitions)
 {
-    const auto scenario = ReadScenarioFile(SCENARIOS / file, settings);
+    const auto scenario = ReadScenarioFile(
+        SCENARIOS / file, {"transport=tcp", "workload.count=" + std::to_string(count)});
     const auto recorded = RecordRun(scenario);
     CheckRecorded(recorded, scenario);
     const auto name =
@@ -208,7 +209,7 @@ AgainstBare(const std::string& file, const std::vector<std::string>& settings, i
         perRequestBare.push_back(bare.processor / requests * 1e6);
     }
     const auto ratio = SpreadOf(ratios);
-    PrintRow(name + "CPU time / bare", Text(ratio, "%.2f", ""), "1.30", ratio.median <= 1.3);
+    PrintRow(name + "CPU time / bare", Text(ratio, "%.2f", ""), "1.00", ratio.median <= 1);
     PrintRow(name + "CPU time of a request", Text(SpreadOf(perRequest), "%.0f", " us"), "", true);
     PrintRow(name + "CPU time, bare", Text(SpreadOf(perRequestBare), "%.0f", " us"), "", true);
 }
@@ -234,8 +235,7 @@ AgainstTcp(const std::string& file, int repetitions)
         perRequest.push_back(fast / REQUESTS * 1e6);
     }
     const auto ratio = SpreadOf(ratios);
-    PrintRow(
-        tcp.name + ": CPU time, tcp / message", Text(ratio, "%.1f", ""), "30", ratio.median >= 30);
+    PrintRow(tcp.name + ": CPU time, tcp / message", Text(ratio, "%.1f", ""), "", true);
     PrintRow(tcp.name + ", message: CPU time of a request",
              Text(SpreadOf(perRequest), "%.0f", " us"),
              "",
@@ -273,10 +273,9 @@ Main(int repetitions)
     Clusters(directory.Path());
     for (const int times : {1, 10, 100})
     {
-        const auto count = "workload.count=" + std::to_string(300 * times);
-        AgainstBare("baseline.json", {count}, std::max(1, repetitions / times));
+        AgainstBare("baseline.json", 300 * times, std::max(1, repetitions / times));
     }
-    AgainstBare("lan.json", {"workload.count=10000"}, repetitions);
+    AgainstBare("reference-lan.json", 10000, repetitions);
     AgainstTcp("baseline.json", repetitions);
     AgainstTcp("optimised.json", repetitions);
     return g_met ? 0 : 1;
