@@ -273,7 +273,7 @@ class Compare(Comparing):
     def test_the_sites_follow_through_the_tabs(self):
         self.paste_three_sites()
         report = self.saved(self.pick, "#export", "Report").decode()
-        self.assertIn("<h1>The best choice is dub, par, waw", report)
+        self.assertIn("<h1>The best variant is dub, par, waw", report)
         self.assertNotRegex(report, "file:/|127.0.0.1")
         self.press("#tabs [data-key=cluster]")
         self.wait(lambda: self.texts("#map .site-boxes b") == ["dub", "par", "waw"])

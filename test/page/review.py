@@ -55,7 +55,7 @@ class Review(Comparing):
             self.compared(self.press, control)
         self.assertEqual(self.texts("#failures input:not(:placeholder-shown)"), [])
         self.compared(self.type, f"tr:has({CELL}) input", "0.2", Keys.TAB, "240", Keys.ENTER)
-        self.assertIn("Only one layout meets", self.compared(self.type, OBJECTIVE, "20", Keys.ENTER))
+        self.assertIn("Only one variant meets", self.compared(self.type, OBJECTIVE, "20", Keys.ENTER))
         self.assert_it_shows(review)
         (folder / "report.html").write_bytes(self.saved(self.pick, "#export", "Report"))
         self.assertNotIn("objective", self.compared(self.press, "#undo"))

@@ -92,7 +92,7 @@ TEST_F(Program, AdviseChoosesAmongAllRegionsOfACloud)
             "--set workload.count=30" +
             IDEAL_MACHINES);
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(run.out.find("The best choice is r18, r40, r48: mean put latency is 9.7 ms"), 0U)
+    EXPECT_EQ(run.out.find("The best variant is r18, r40, r48: mean put latency is 9.7 ms"), 0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, "Simulated: 1 of 20825 choices")) << run.out;
 }
@@ -106,7 +106,7 @@ TEST_F(Program, AdviseSaysWhichRegionsCannotBeCompared)
             "/test/system/tables/azure-western-europe.md -k 1 -n 1 --set workload.count=30" +
             IDEAL_MACHINES);
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(run.out.find("The best choice is Switzerland North, Switzerland West, Italy North: "
+    EXPECT_EQ(run.out.find("The best variant is Switzerland North, Switzerland West, Italy North: "
                            "mean put latency is 14.6 ms"),
               0U)
         << run.out;
@@ -125,7 +125,7 @@ TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
 {
     const auto run = Run("advise regions --details --set workload.count=30" + IDEAL_MACHINES);
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(run.out.find("The best choice is frankfurt, amsterdam, london: mean put latency is "
+    EXPECT_EQ(run.out.find("The best variant is frankfurt, amsterdam, london: mean put latency is "
                            "12.3 ms, and writes continue when any one site is lost.\n"),
               0U)
         << run.out;
@@ -200,7 +200,7 @@ TEST_F(Program, AdviseTellsWitnessesFromMasters)
                                IDEAL_MACHINES;
     const auto run = Run(advise);
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(run.out.find("The best choice is dc1, dc2, witness: mean put latency is 3.0 ms with "
+    EXPECT_EQ(run.out.find("The best variant is dc1, dc2, witness: mean put latency is 3.0 ms with "
                            "the leader at dc1 or dc2 (2 of 3 elections) or 81.0 ms with the leader "
                            "at witness (1 of 3), and writes continue"),
               0U)
@@ -218,9 +218,9 @@ TEST_F(Program, AdviseForTheThesisLinksNamesWhoShouldLead)
                          "--set workload.count=30");
     ASSERT_EQ(run.code, 0) << run.err;
     // The API server is 50 ms from e2, and e2's quorum 160 ms away: the README's 210 ms.
-    EXPECT_EQ(
-        run.out.find("The best choice is leader=e2, $route=leader proxy: mean put latency is 210."),
-        0U)
+    EXPECT_EQ(run.out.find(
+                  "The best variant is leader=e2, $route=leader proxy: mean put latency is 210."),
+              0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, "Simulated: 3 of 6 choices")) << run.out;
     const auto again = Run("advise SCENARIOS/plans/where-to-lead.json --keep 3 --replications 2 "

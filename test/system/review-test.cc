@@ -39,7 +39,7 @@ class Reviews : public ProgramFixture
 TEST_F(Reviews, TellZonesFromRegions)
 {
     const auto review = Reviewed("zones.yaml five.yaml --objective 'survive single'");
-    EXPECT_EQ(review["answer"], "Only one layout meets the objective: B (five).");
+    EXPECT_EQ(review["answer"], "Only one variant meets the objective: B (five).");
     EXPECT_EQ(review["why"].get<std::string>().find("A loses its quorum if region ams is lost."),
               0U);
     EXPECT_EQ(review["single_failures_survived"][0]["value"], 6);

@@ -226,7 +226,7 @@ AddAdviseCommand(CLI::App& app)
            "etcdlab advise regions --members 5 --api-server frankfurt --out best.yaml"},
           {"The heartbeat interval and election timeout for links that lose packets",
            "etcdlab advise lan --timers --set default_link.loss=0.1%"}},
-         "All choices are ranked by formula. The best three are then simulated with each leader, "
+         "All variants are ranked by formula. The best three are then simulated with each leader, "
          "and the best one with the loss of each site. Instead of a table you can give a plan, "
          "which has a scenario and axes like that of `etcdlab sweep`.",
          RTT_TABLE_FORMAT});
@@ -275,15 +275,15 @@ AddAdviseCommand(CLI::App& app)
         ->type_name("NAME");
     command->add_flag("--all",
                       options->question.all,
-                      "Simulate site losses and client faults for every choice that is shown. "
+                      "Simulate site losses and client faults for every variant that is shown. "
                       "--keep and --json imply this");
     auto* keep =
-        command->add_option("-k,--keep", options->question.keep, "Number of choices to show [10]")
+        command->add_option("-k,--keep", options->question.keep, "Number of variants to show [10]")
             ->check(CLI::Range(1, 10'000));
     command
         ->add_option("-n,--replications",
                      options->question.replications,
-                     "Runs of each choice, with consecutive seeds [3]")
+                     "Runs of each variant, with consecutive seeds [3]")
         ->check(CLI::Range(1, 10'000));
     auto* timers = command->add_flag("--timers",
                                      options->asksForTimers,
@@ -302,12 +302,12 @@ AddAdviseCommand(CLI::App& app)
         ->needs(timers);
     AddProxyRestartOption(*command, options->proxyRestart);
     AddOutputOption(
-        *command, "-o,--out", options->output, "Save the best choice as a scenario", "FILE")
+        *command, "-o,--out", options->output, "Save the best variant as a scenario", "FILE")
         ->excludes(timers);
     AddOutputOption(*command,
                     "--layouts",
                     options->layouts,
-                    "Save the best three choices as scenarios, for `etcdlab review`",
+                    "Save the best three variants as scenarios, for `etcdlab review`",
                     "DIR")
         ->excludes(timers);
     AddForceOption(*command);

@@ -52,7 +52,7 @@ AddInitCommand(CLI::App& app)
                       "etcdlab init rtt.csv --site fra --site lon --site nyc"},
                      {"A copy of a built-in scenario", "etcdlab init lan --out lan.yaml"}},
                     "Each site gets one node with an etcd member and an API server. If you have "
-                    "not chosen the sites yet, `etcdlab advise` ranks the choices.",
+                    "not chosen the sites yet, `etcdlab advise` ranks the variants.",
                     RTT_TABLE_FORMAT});
     auto* source =
         command->add_option("source", options->source, "A built-in scenario, or a table of RTTs")

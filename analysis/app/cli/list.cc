@@ -202,7 +202,7 @@ List(const ListOptions& options)
         {
             std::cout << "metrics of a result (--by, plot, a plan's metrics)\n";
             Print({.parts = {MetricTablePart()}});
-            std::cout << "metrics of a layout (review, --objective)\n";
+            std::cout << "metrics of a review (--objective)\n";
             output::Rows rows;
             for (const auto* name : {study::SINGLES_SURVIVED,
                                      study::DOUBLES_SURVIVED,

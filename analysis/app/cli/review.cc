@@ -130,9 +130,9 @@ AddReviewCommand(CLI::App& app)
     auto* command = AddCommand(
         app,
         {"review",
-         "Compare layouts in all their failures, and check objectives",
-         {{"What a layout survives", "etcdlab review three-regions"},
-          {"Test a layout in CI", "etcdlab review cluster.yaml --objective 'survive node-loss'"},
+         "Compare variants in all their failures, and check objectives",
+         {{"What a cluster survives", "etcdlab review three-regions"},
+          {"Test a cluster in CI", "etcdlab review cluster.yaml --objective 'survive node-loss'"},
           {"Expected downtime, if each node fails twice a year for 12 hours",
            "etcdlab review cluster.yaml --failure-rate node-loss=2,12h"}},
          "The single failures are " + SpokenList(study::FailureNames(study::FailureKind::SINGLES)) +
@@ -144,7 +144,7 @@ AddReviewCommand(CLI::App& app)
     command
         ->add_option("scenarios",
                      options->files,
-                     "The layouts: scenario files, or names of built-in scenarios")
+                     "The variants: scenario files, or names of built-in scenarios")
         ->type_name("SCENARIO")
         ->required()
         ->expected(1, study::MOST_LAYOUTS);

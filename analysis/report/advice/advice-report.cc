@@ -20,7 +20,7 @@ namespace
 Part
 ChoicesTable(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
 {
-    Rows rows = {{"choice",
+    Rows rows = {{"variant",
                   question.unit + " losses survived",
                   question.operation + ", ms",
                   "best leader",
@@ -62,7 +62,7 @@ ChoicesTable(const std::vector<study::Choice>& choices, const study::AdviceQuest
 Part
 LossesTable(const std::vector<study::Choice>& choices, const study::AdviceQuestion& question)
 {
-    Rows rows = {{"choice",
+    Rows rows = {{"variant",
                   "lost",
                   "writes",
                   "outage, s",
@@ -109,11 +109,11 @@ MethodText(const std::vector<study::Choice>& choices,
                 : "~ marks an estimate from the formula, which was not simulated.\n";
     if (!details)
     {
-        return text + "--details adds the other choices' losses, the client balancers and the "
+        return text + "--details adds the other variants' losses, the client balancers and the "
                       "commands to run.\n";
     }
     text += fmt::format(
-        "Simulated: {} of {} choices (those that survive the most losses and are fastest by "
+        "Simulated: {} of {} variants (those that survive the most losses and are fastest by "
         "the closed-form formula), with {} per leader and {} per loss.\n",
         simulated,
         all,
@@ -121,7 +121,7 @@ MethodText(const std::vector<study::Choice>& choices,
         SpokenCount(study::LOSSES_SIMULATED, "run"));
     return text + (question.all
                        ? ""
-                       : "--all simulates every choice with its losses, and the effect of a "
+                       : "--all simulates every variant with its losses, and the effect of a "
                          "paused member on clients.\n");
 }
 

@@ -80,8 +80,8 @@ ApiServersText(const std::vector<study::Choice>& choices, const study::AdviceQue
             return each.failure.empty() && each.endpoints != best.endpoints;
         }))
     {
-        return fmt::format("API servers: a choice is stacked if most of its members share a site "
-                           "with one, and otherwise has external etcd. The best choice is {}. To "
+        return fmt::format("API servers: a variant is stacked if most of its members share a site "
+                           "with one, and otherwise has external etcd. The best variant is {}. To "
                            "rank only one kind, pass --topology.\n",
                            best.endpoints == "local" ? "stacked" : "external");
     }
@@ -307,8 +307,8 @@ std::string
 AdviceAnswer(const study::Choice& best, const study::AdviceQuestion& question)
 {
     return fmt::format("{}{}: mean {} latency is {}, and {}.",
-                       question.with.empty() ? "The best choice is "
-                                             : "With " + question.with + ", the best choice is ",
+                       question.with.empty() ? "The best variant is "
+                                             : "With " + question.with + ", the best variant is ",
                        best.name,
                        question.operation,
                        LatencyByLeader(best),
@@ -320,7 +320,7 @@ AdviceRemarks(const std::vector<study::Choice>& choices,
               const study::AdviceQuestion& question,
               bool details)
 {
-    Precondition(!choices.empty() && choices.front().failure.empty(), "there is a best choice");
+    Precondition(!choices.empty() && choices.front().failure.empty(), "there is a best variant");
     const auto& best = choices.front();
     const auto kubernetes = KubernetesRemark(best, question.unit);
     return RecoverySteps(best, question) + (details ? NewClusterRecovery(best) : "") +

@@ -91,7 +91,7 @@ class ReviewVerdict
 
     std::string Everyone() const
     {
-        return m_all.size() == 2 ? "Both layouts" : "All layouts";
+        return m_all.size() == 2 ? "Both variants" : "All variants";
     }
 
     /// 0 if the review has no such score.
@@ -184,7 +184,7 @@ class ReviewVerdict
 
     std::string Alone() const
     {
-        return fmt::format("Layout {} survives {} of {} kinds of single failure.",
+        return fmt::format("Variant {} survives {} of {} kinds of single failure.",
                            Named(0),
                            ValueOf(0, study::SINGLES_SURVIVED),
                            +study::FailureKind::SINGLES);
@@ -200,16 +200,16 @@ class ReviewVerdict
         {
             const auto missed = std::ranges::count_if(
                 m_card.scores, [](const auto& score) { return score.IsMissedBy(0); });
-            return fmt::format("Layout {} {} {}.",
+            return fmt::format("Variant {} {} {}.",
                                Named(0),
                                missed == 0 ? "meets" : "misses",
                                missed == 0 || count == 1
                                    ? what
                                    : fmt::format("{} of {} objectives", missed, count));
         }
-        return good.empty()       ? "No layout meets " + what + "."
-               : good.size() == 1 ? "Only one layout meets " + what + ": " + Named(good[0]) + "."
-                                  : (good == m_all ? Everyone() : "Layouts " + Badges(good)) +
+        return good.empty()       ? "No variant meets " + what + "."
+               : good.size() == 1 ? "Only one variant meets " + what + ": " + Named(good[0]) + "."
+                                  : (good == m_all ? Everyone() : "Variants " + Badges(good)) +
                                         " meet " + what + ".";
     }
 

@@ -24,7 +24,7 @@ namespace
 using ReviewData = nlohmann::ordered_json;
 
 constexpr const char* REVIEW_METHOD =
-    "Each single failure is simulated at every target and with every leader. A layout survives it "
+    "Each single failure is simulated at every target and with every leader. A variant survives it "
     "if writes resume without a repair. The worst failovers are repeated, and p90 is their 90th "
     "percentile.";
 

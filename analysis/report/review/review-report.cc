@@ -126,7 +126,7 @@ ScoresAndMatrix(const ReviewNode& review, bool details)
         rows,
         rows.front().size(),
         fmt::format("\n\"Cut off\" counts API servers that run but cannot reach the leader.\n{}{}",
-                    hasStar ? "* Only over the failures that this layout survives.\n" : "",
+                    hasStar ? "* Only over the failures that this variant survives.\n" : "",
                     hasPercentile ? "p90: the 90th percentile of repeated runs.\n" : "")));
 }
 

@@ -156,7 +156,7 @@ AlternativesOfPlan(const AdviseOptions& options)
                 catch (const InputError& error)
                 {
                     throw InputError(
-                        fmt::format("choice {} ({}): {}", i, plan.DescribePoint(i), error.what()));
+                        fmt::format("variant {} ({}): {}", i, plan.DescribePoint(i), error.what()));
                 }
             }};
 }
@@ -172,7 +172,7 @@ ReadAdvicePlan(std::string_view text, const std::string& label)
     {
         throw InputError(
             label,
-            "expected a plan of choices, found a scenario: use etcdlab run to simulate it, or "
+            "expected a plan of variants, found a scenario: use etcdlab run to simulate it, or "
             "etcdlab advise --timers to tune its heartbeat interval and election timeout");
     }
     root.Known({"$schema", "description", "scenario", "settings", "axes", "derived", "where"});
@@ -202,11 +202,11 @@ Advice::ThrowFailures() const
 {
     if (std::ranges::any_of(choices, &Choice::violated))
     {
-        throw Violation("a choice violated an invariant");
+        throw Violation("a variant violated an invariant");
     }
     if (std::ranges::any_of(choices, [](const Choice& choice) { return !choice.failure.empty(); }))
     {
-        throw RunError("some choices could not be evaluated");
+        throw RunError("some variants could not be evaluated");
     }
 }
 

@@ -192,7 +192,7 @@ LayoutFailures::LayoutFailures(const Scenario& scenario)
     {
         throw InputError(
             scenario.name,
-            Mismatch(fmt::format("a layout with at most {} single failures", MOST_FAILURES),
+            Mismatch(fmt::format("a variant with at most {} single failures", MOST_FAILURES),
                      std::to_string(m_all.size())));
     }
     for (const auto& a : m_members)

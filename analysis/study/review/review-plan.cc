@@ -379,7 +379,7 @@ MissingRates(const std::map<std::string, FailureRate>& own,
             {
                 throw InputError(file,
                                  "expected a failure rate for " + kind +
-                                     ", because those of the other layouts differ");
+                                     ", because those of the other variants differ");
             }
         }
     }
