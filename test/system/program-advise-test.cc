@@ -94,7 +94,7 @@ TEST_F(Program, AdviseChoosesAmongAllRegionsOfACloud)
     ASSERT_EQ(run.code, 0) << run.err;
     EXPECT_EQ(run.out.find("The best variant is r18, r40, r48: mean put latency is 9.7 ms"), 0U)
         << run.out;
-    EXPECT_TRUE(Has(run.out, "Simulated: 1 of 20825 choices")) << run.out;
+    EXPECT_TRUE(Has(run.out, "Simulated: 1 of 20825 variants")) << run.out;
 }
 
 // 22 regions have a line, and 5 a column: at most one of the others is in a placement. With 9, 8 and 11 ms between the three, a
@@ -130,13 +130,13 @@ TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
               0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, " 9.4")) << run.out;
-    EXPECT_TRUE(Has(run.out, "Simulated: 3 of 10 choices")) << run.out;
+    EXPECT_TRUE(Has(run.out, "Simulated: 3 of 10 variants")) << run.out;
     EXPECT_FALSE(Has(run.out, "leader paused")) << run.out;
     EXPECT_TRUE(Has(run.out, "These results are for etcd 3.6. kubeadm 1.37 installs etcd 3.7.0"))
         << run.out;
     const auto all =
         Run("advise regions --all -n 1 --set workload.rate=1/s --set workload.count=30").out;
-    EXPECT_TRUE(Has(all, "Simulated: 10 of 10 choices") && Has(all, "leader paused")) << all;
+    EXPECT_TRUE(Has(all, "Simulated: 10 of 10 variants") && Has(all, "leader paused")) << all;
 }
 
 TEST_F(Program, AdviseHasTheOutageOfKubernetesThatRunsHave)
@@ -222,7 +222,7 @@ TEST_F(Program, AdviseForTheThesisLinksNamesWhoShouldLead)
                   "The best variant is leader=e2, $route=leader proxy: mean put latency is 210."),
               0U)
         << run.out;
-    EXPECT_TRUE(Has(run.out, "Simulated: 3 of 6 choices")) << run.out;
+    EXPECT_TRUE(Has(run.out, "Simulated: 3 of 6 variants")) << run.out;
     const auto again = Run("advise SCENARIOS/plans/where-to-lead.json --keep 3 --replications 2 "
                            "--set workload.count=30 -j 1");
     EXPECT_EQ(again.out, run.out);

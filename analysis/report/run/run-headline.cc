@@ -43,8 +43,8 @@ class HeadlineBuilder
         if (Has(FindingKind::OVERLOAD))
         {
             all.insert(all.begin() + 1,
-                       m_faults.empty() ? "Latency depends on the length of the run, so the "
-                                          "values below hold only for this run [overloaded]."
+                       m_faults.empty() ? "Latency and throughput depend on the length of the run, "
+                                          "so these values hold only for this run [overloaded]."
                                         : "The values below mix the effects of the overload and "
                                           "of the faults [overloaded].");
         }

@@ -174,9 +174,12 @@ class Analysis
         FindUnsampled(series.Mean(), within);
     }
 
-    /// @param events how many the run could expect  @param effect on the mean, as a share
+    /// @param events how many the run could expect, with its warm-up  @param effect on the mean, as a share
     void Expect(const std::string& what, double events, double effect, double within)
     {
+        events *= static_cast<double>(
+                      std::ranges::count(m_result.requests, false, &RequestRecord::warmup)) /
+                  static_cast<double>(m_result.requests.size());
         if (effect > within / 4 && events < ENOUGH_EVENTS &&
             ENOUGH_EVENTS / events > m_state.unsampledFactor)
         {

@@ -3,6 +3,7 @@
 
 #include "analysis/output/text.h"
 #include "analysis/results/length/loss-limit.h"
+#include "analysis/results/measured-requests.h"
 #include "analysis/study/capacity/limit-search.h"
 #include "analysis/study/leaders/every-leader.h"
 #include "model/base/errors.h"
@@ -105,7 +106,9 @@ class RateAxis : public SearchAxis
         m_scenario.workload.rate = rate / m_clients;
         m_scenario.automatic = {.count = true, .warmup = true, .window = WindowAt(rate, isLong)};
         std::vector<RunResult> runs;
-        const auto& result = runs.emplace_back(m_repeater.simulate(m_scenario));
+        auto named = m_scenario; // for the progress line
+        named.name += " at " + ThreeDigits(rate) + "/s";
+        const auto& result = runs.emplace_back(m_repeater.simulate(named));
         if (m_scenario.leaderPolicy && result.facts.outcomes &&
             std::ranges::any_of(result.facts.outcomes->reigns, [&](const Reign& reign) {
                 return reign.time.start > result.facts.loadBegin;
@@ -119,7 +122,8 @@ class RateAxis : public SearchAxis
         trial.value = rate;
         trial.text = ThreeDigits(rate) + "/s";
         trial.seconds = static_cast<double>(result.requests.size()) / rate;
-        trial.isLong = isLong;
+        const auto measured = static_cast<double>(MeasuredRequests(result.requests).size());
+        trial.isLong = isLong || measured / rate >= ToSeconds(WindowAt(rate, true));
         found.transport = m_scenario.transport;
         return trial;
     }
