@@ -116,6 +116,7 @@ PlayedScenarioOf(const nlohmann::json& question)
     auto scenario = WrittenScenarioOf(question);
     const bool settles = scenario.HasScheduledEvents() && scenario.AutomaticLengths().count;
     scenario.automatic = settles ? std::optional(AutomaticConfig{.count = true}) : std::nullopt;
+    scenario.leaderIsElected = scenario.leader.empty(); // so that its saved scenario repeats it
     return scenario;
 }
 

@@ -42,6 +42,7 @@ struct TimelineRow
     Timeline periods;               //!< Only the kinds up to KUBELETS have reasons.
     std::string totals;             //!< "except for 45 s"
     Duration end = Duration::max(); //!< Requests end with the load.
+    std::string node = {};          //!< Of an API server.
 };
 
 /// "cut off for 45 s", or "cut off for 2 s and from 30 s on". Empty if no period passes the filter.
@@ -101,6 +102,7 @@ StateRows(const Timelines& timelines, Duration zero)
     for (const auto& [name, timeline] : timelines.apiServers)
     {
         rows.push_back(ClientRow(TimelineRow::API_SERVER, "API server " + name, timeline, zero));
+        rows.back().node = name;
     }
     for (const auto& [site, timeline] : timelines.kubelets)
     {
@@ -318,6 +320,10 @@ TimelineJson(const Summary& run, const std::string& name)
                                 {"until", ChartMs(std::min(row.end, end) - zero)},
                                 {"totals", row.totals.empty() ? "always" : row.totals},
                                 {"periods", periods}});
+        if (!row.node.empty())
+        {
+            json["rows"].back()["node"] = row.node;
+        }
     }
     return json;
 }

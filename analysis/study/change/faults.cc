@@ -84,13 +84,18 @@ KeepLoad(nlohmann::json& written, const Scenario& scenario)
     written["workload"]["rate"] = FormatNumber(workload.rate, "/s");
 }
 
-/// Make the run long enough to show what follows a moment and its other events. It never becomes
-/// shorter, and what happens before its former end stays.
+/// Make a run of a stated length long enough to show what follows a moment. It never becomes shorter,
+/// and what happens before its former end stays.
 void
-ExtendRunPast(nlohmann::json& written, const Scenario& scenario, Duration moment)
+ExtendRunPast(ScenarioDraft& draft, Duration moment)
 {
+    const auto scenario = draft.Read();
+    if (scenario.AutomaticLengths().count)
+    {
+        return;
+    }
+    auto& written = draft.Edit();
     KeepLoad(written, scenario);
-    moment = std::max(moment, scenario.LastScheduledEvent());
     constexpr std::chrono::seconds AFTERWARDS{10};
     // These are numbers of requests, of all API servers together.
     constexpr double MOST_AFTERWARDS = 2'000;
@@ -212,7 +217,7 @@ AppendFault(ScenarioDraft& draft,
         }
     }
     faults.push_back(fault);
-    ExtendRunPast(draft.Edit(), scenario, end == Duration::max() ? at : end);
+    ExtendRunPast(draft, end == Duration::max() ? at : end);
 }
 
 } // namespace
@@ -281,7 +286,7 @@ EndFault(ScenarioDraft& draft, const ChangeRequest& change)
         return;
     }
     faults[index]["for"] = Format(end - start.at);
-    ExtendRunPast(draft.Edit(), scenario, end);
+    ExtendRunPast(draft, end);
 }
 
 void
@@ -301,7 +306,7 @@ MoveFault(ScenarioDraft& draft, const ChangeRequest& change)
         end = (start.exact && start.at + *lasts > at ? start.at : at) + *lasts;
         written["for"] = Format(end - at);
     }
-    ExtendRunPast(draft.Edit(), scenario, end);
+    ExtendRunPast(draft, end);
 }
 
 void

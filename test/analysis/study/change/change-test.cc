@@ -45,9 +45,11 @@ TEST(ScenarioChange, WorkersAreRemovedWithTheirLinksAndFaults)
 TEST(ScenarioChange, TheTextIsShort)
 {
     // 100 a second for 3.38 + 6 + 10 s.
-    EXPECT_EQ(TextAfter(R"({"workload": {"rate": "100/s"}, "default_link": {"delay": "1ms"}})",
-                        "cut-off member=e2 at=3380.0000000001ms for=6s"),
-              R"({
+    EXPECT_EQ(
+        TextAfter(
+            R"({"workload": {"rate": "100/s", "count": 9}, "default_link": {"delay": "1ms"}})",
+            "cut-off member=e2 at=3380.0000000001ms for=6s"),
+        R"({
   "default_link": { "rtt": "2ms" },
   "workload": { "count": 1938, "rate": "100/s" },
   "faults": [
@@ -59,12 +61,21 @@ TEST(ScenarioChange, TheTextIsShort)
               "'kube-prometheus-stack'");
 }
 
+TEST(ScenarioChange, AStrikeLeavesAnAutomaticLengthOpen)
+{
+    EXPECT_TRUE(ScenarioAfter("lan", "crash member=e2 at=200s").AutomaticLengths().count);
+    EXPECT_TRUE(
+        ScenarioAfter(WORKERS_SCENARIO, "pause member=e2 at=1h").AutomaticLengths().count);
+}
+
 TEST(ScenarioChange, AStrikeOnlyMakesTheRunLonger)
 {
     EXPECT_EQ(PartAfter("baseline", "crash member=e2 at=5s", "/workload"), "{'concurrency':1}")
         << "it stays a closed loop";
     // 210 s, and a put in 450.05 ms.
-    EXPECT_EQ(PartAfter("baseline", "crash member=e2 at=200s", "/workload"),
+    EXPECT_EQ(PartAfter("baseline",
+                        "set path=workload.count value=9 crash member=e2 at=200s",
+                        "/workload"),
               "{'concurrency':1,'count':467}");
     EXPECT_EQ(PartAfter("reference-lan", "pause member=e2 at=1h", "/workload"),
               "{'arrivals':'even','concurrency':16,'count':100000}");

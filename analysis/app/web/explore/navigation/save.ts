@@ -21,9 +21,7 @@ const engineReport = async (ask: Ask, simulations: Simulations): Promise<{ html:
   const { view } = state.route;
   if (view === "sites" && placement)
     return ask("advise", { ...placement.asked, simulate: true, report: true, also: [placement.choice] });
-  // The cluster view plays runs of a fixed length.
-  if (view === "cluster")
-    return ask("report", { sides: [{ scenario: work.scenario, settings: ["name=scenario", "automatic=null"] }] });
+  if (view === "cluster") return ask("report", { sides: [{ scenario: work.scenario, settings: ["name=scenario"] }] });
   if (view !== "compare" || pairOf(work).pane === "vary") return undefined;
   const pair = await simulations.bySite(pairOf(work));
   const setups = await bothAwaited((side) => simulations.setup(pair, side));

@@ -17,6 +17,7 @@ export interface TimelineRow {
   kind: "quorum" | "commit" | "api-server" | "kubelets" | "one-cluster" | "requests" | "controllers";
   label: string; // "API server e1"
   title: string;
+  node?: string; // of an API server
   until: number; // Requests end with the load.
   totals: string;
   periods: Period[];
@@ -42,12 +43,12 @@ export const periodsAt = (timeline: Timeline | undefined, of: TimelineRow["kind"
     .map(({ periods }) => periods.find(({ from, to, down_at_end }) => from <= t && (t < to || down_at_end)));
 
 /** The API servers that have no path to the leader at a time, and whether all of them are down. */
-export const cutOffAt = (timeline: Timeline | undefined, t: number): { labels: string[]; areDown: boolean } => {
+export const cutOffAt = (timeline: Timeline | undefined, t: number): { rows: TimelineRow[]; areDown: boolean } => {
   const rows = (timeline?.rows ?? []).filter(({ kind }) => kind === "api-server");
   const cutOff = periodsAt(timeline, "api-server", t).flatMap((period, i) =>
-    period?.share === 0 ? { label: rows[i].label, isDown: period.reason === "not-running" } : [],
+    period?.share === 0 ? { row: rows[i], isDown: period.reason === "not-running" } : [],
   );
-  return { labels: cutOff.map(({ label }) => label), areDown: cutOff.every(({ isDown }) => isDown) };
+  return { rows: cutOff.map(({ row }) => row), areDown: cutOff.every(({ isDown }) => isDown) };
 };
 
 export const REASONS: Record<NonNullable<Period["reason"]>, string> = {

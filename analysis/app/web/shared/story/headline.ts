@@ -118,12 +118,15 @@ export const headlineAt = (run: Run, t: number, operation: Operation, ways: Take
       `${what} get no response.`,
       `The leader ${leader} has a quorum, but no ${operation} reaches a member of it.`,
     ];
-  const { labels, areDown } = cutOffAt(run.timeline, t);
-  if (labels.length > 0)
+  const { rows, areDown } = cutOffAt(run.timeline, t);
+  if (rows.length > 0) {
+    const ofOthers = meanOf(ways.filter(({ client }) => rows.every(({ node }) => node !== client)));
+    const state = areDown ? `${rows.length === 1 ? "is" : "are"} down` : "cannot reach the leader";
     return [
-      `${list(labels)} ${areDown ? `${labels.length === 1 ? "is" : "are"} down` : "cannot reach the leader"}.`,
-      `For the others, ${kind.toLowerCase()} ${operation} latency is ${ms(mean)}.`,
+      `${list(rows.map(({ label }) => label))} ${state}.`,
+      ofOthers === undefined ? "" : `For the others, ${kind.toLowerCase()} ${operation} latency is ${ms(ofOthers)}.`,
     ];
+  }
   const [phase, reach] = [latest(run.phases, t), reachOf(moment, leader)];
   const inVain = namesOf(
     moment,

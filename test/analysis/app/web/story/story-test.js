@@ -225,6 +225,21 @@ test("the headline follows the timelines, whatever caused an outage", async () =
   );
 });
 
+test("the latency for the others leaves out an API server that is cut off", async () => {
+  const scenario = {
+    topology: { type: "stacked" },
+    default_link: { rtt: "20ms" },
+    leader: "e1",
+    member: { disk: "ideal", cpu: "ideal" },
+    faults: [{ type: "crash", target: "e3", at: "1s", for: "10s" }],
+  };
+  const run = await runOf([], JSON.stringify(scenario));
+  const [outage] = run.timeline.rows.find(({ node }) => node === "e3").periods;
+  assert.ok(outage.to > 11100, "its API server reconnects after the restart");
+  // One RTT at the leader, and two at the other follower.
+  assert.match(headline(run, outage.to - 10), /e3 cannot reach the leader. For the others, \w+ write latency is 30/);
+});
+
 test("a fault is told in the words that it declares", async () => {
   const run = await underFaults(
     { type: "defrag", target: "e2", at: "1s" },
