@@ -64,8 +64,7 @@ TEST(ScenarioChange, TheTextIsShort)
 TEST(ScenarioChange, AStrikeLeavesAnAutomaticLengthOpen)
 {
     EXPECT_TRUE(ScenarioAfter("lan", "crash member=e2 at=200s").AutomaticLengths().count);
-    EXPECT_TRUE(
-        ScenarioAfter(WORKERS_SCENARIO, "pause member=e2 at=1h").AutomaticLengths().count);
+    EXPECT_TRUE(ScenarioAfter(WORKERS_SCENARIO, "pause member=e2 at=1h").AutomaticLengths().count);
 }
 
 TEST(ScenarioChange, AStrikeOnlyMakesTheRunLonger)

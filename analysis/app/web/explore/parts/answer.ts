@@ -5,7 +5,7 @@ import type { Pinned } from "../document/work";
 import { ailmentsOf, whyDown } from "../../shared/map/node";
 import { shortNames } from "../../shared/map/short-names";
 import { latest, momentOf, votersOf } from "../../shared/run/members";
-import { meanOf, type Operation, waysAt } from "../../shared/run/run";
+import { meanOf, type Operation, waysAt, withoutCutOff } from "../../shared/run/run";
 import { periodsAt } from "../../shared/run/timeline";
 import type { Session } from "../core/session";
 import { type Shown, update, watchCluster } from "../core/state";
@@ -80,6 +80,7 @@ const drawCosts = (shown: Shown, width: number): Map<string, Bar> => {
   const scale = { longest, width };
   const voters = votersOf(momentOf(run.lives, now));
   const labels = shortNames(voters, 9);
+  const open = operation === "write" ? withoutCutOff(run, now, ways) : ways;
   const bars = new Map(
     voters.map((member) => {
       const own = (client: string, via: string) => via === member && client === clientFor(shown, member);
@@ -88,7 +89,7 @@ const drawCosts = (shown: Shown, width: number): Map<string, Bar> => {
         barFor(
           member,
           labels.get(member) ?? member,
-          ways.find((way) => own(way.client, way.member)),
+          open.find((way) => own(way.client, way.member)),
           pinned?.ways.find(([client, via]) => own(client, via))?.[2],
           scale,
         ),

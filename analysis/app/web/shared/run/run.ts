@@ -3,6 +3,7 @@
 import type { Cluster, Condition, Way } from "./cluster";
 import type { Told } from "./history";
 import { latest, leaderOf, type Lives, livesOf, type Moment, momentOf, reachOf, turnsOf, votersOf } from "./members";
+import { cutOffAt } from "./timeline";
 
 export type Operation = "write" | "read";
 
@@ -150,6 +151,13 @@ export const waysAt = (run: Run, t: number, operation: Operation, draft: Cluster
       };
     })
     .filter(({ client, member }) => run.cluster.endpoints === "proxy" || !moment.get(member)?.apart.includes(client));
+};
+
+/** The ways of the API servers that still reach the leader, while others are cut off. */
+export const withoutCutOff = (run: Run, t: number, ways: TakenWay[]): TakenWay[] => {
+  const { rows } = cutOffAt(run.timeline, t);
+  const others = ways.filter(({ client }) => rows.every(({ node }) => node !== client));
+  return others.length > 0 ? others : ways;
 };
 
 /** None if no way is used. */

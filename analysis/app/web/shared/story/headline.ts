@@ -14,7 +14,7 @@ import {
   works,
 } from "../run/members";
 import { lineStateAt } from "../run/lines";
-import { isEstimate, meanOf, type Operation, type Run, type TakenWay } from "../run/run";
+import { isEstimate, meanOf, type Operation, type Run, type TakenWay, withoutCutOff } from "../run/run";
 import { cutOffAt, type Period, periodsAt } from "../run/timeline";
 import { handsOver } from "./faults";
 import { capital, count, figure, list, ms } from "./words";
@@ -120,11 +120,11 @@ export const headlineAt = (run: Run, t: number, operation: Operation, ways: Take
     ];
   const { rows, areDown } = cutOffAt(run.timeline, t);
   if (rows.length > 0) {
-    const ofOthers = meanOf(ways.filter(({ client }) => rows.every(({ node }) => node !== client)));
+    const ofOthers = meanOf(withoutCutOff(run, t, ways)) ?? mean;
     const state = areDown ? `${rows.length === 1 ? "is" : "are"} down` : "cannot reach the leader";
     return [
       `${list(rows.map(({ label }) => label))} ${state}.`,
-      ofOthers === undefined ? "" : `For the others, ${kind.toLowerCase()} ${operation} latency is ${ms(ofOthers)}.`,
+      `For the others, ${kind.toLowerCase()} ${operation} latency is ${ms(ofOthers)}.`,
     ];
   }
   const [phase, reach] = [latest(run.phases, t), reachOf(moment, leader)];

@@ -7,7 +7,7 @@ import { actionsFor } from "../../../../../analysis/app/web/explore/map/actions"
 import { distance, placesOf } from "../../../../../analysis/app/web/shared/map/places";
 import { shortNames } from "../../../../../analysis/app/web/shared/map/short-names";
 import { momentOf } from "../../../../../analysis/app/web/shared/run/members";
-import { outagesOf, waysAt } from "../../../../../analysis/app/web/shared/run/run";
+import { outagesOf, waysAt, withoutCutOff } from "../../../../../analysis/app/web/shared/run/run";
 import { withoutCommits } from "../../../../../analysis/app/web/shared/run/timeline";
 import { headlineAt } from "../../../../../analysis/app/web/shared/story/headline";
 import { storyOf } from "../../../../../analysis/app/web/shared/story/story";
@@ -238,6 +238,9 @@ test("the latency for the others leaves out an API server that is cut off", asyn
   assert.ok(outage.to > 11100, "its API server reconnects after the restart");
   // One RTT at the leader, and two at the other follower.
   assert.match(headline(run, outage.to - 10), /e3 cannot reach the leader. For the others, \w+ write latency is 30/);
+  const open = (t) => withoutCutOff(run, t, waysAt(run, t, "write")).map(({ client }) => client);
+  assert.deepEqual(open(outage.to - 10), ["e1", "e2"]);
+  assert.deepEqual(open(outage.to + 10), ["e1", "e2", "e3"]);
 });
 
 test("a fault is told in the words that it declares", async () => {
