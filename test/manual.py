@@ -31,7 +31,7 @@ ROOT = Path(__file__).resolve().parent.parent
 # test/own-project.sh.
 TESTED_ELSEWHERE = [ROOT / "docs/reference/policies.md", ROOT / "docs/developers/ns3-module.md"]
 # Only a slow machine prints these lines.
-PROGRESS = re.compile(r"^\S+: (.* s simulated: .*|\d+ %, \d+ of \d+ \w+.*)\n", re.MULTILINE)
+PROGRESS = re.compile(r"^\S+( at \S+)?: (.* s simulated: .*|\d+ %, \d+ of \d+ \w+.*)\n", re.MULTILINE)
 FENCE = re.compile(r"^(?P<indent> *)(?P<fence>```+)(?P<language>[\w+-]*)(?P<attributes>[^`\n]*)\n"
                    r"(?P<body>(?:.*\n)*?)(?P=indent)(?P=fence)$", re.MULTILINE)
 

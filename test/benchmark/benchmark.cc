@@ -190,7 +190,8 @@ void
 AgainstBare(const std::string& file, int count, int repetitions)
 {
     const auto scenario = ReadScenarioFile(
-        SCENARIOS / file, {"transport=tcp", "workload.count=" + std::to_string(count)});
+        SCENARIOS / file,
+        {"transport=tcp", "automatic=null", "workload.count=" + std::to_string(count)});
     const auto recorded = RecordRun(scenario);
     CheckRecorded(recorded, scenario);
     const auto name =
