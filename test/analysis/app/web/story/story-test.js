@@ -238,7 +238,7 @@ test("the latency for the others leaves out an API server that is cut off", asyn
   assert.ok(outage.to > 11100, "its API server reconnects after the restart");
   // One RTT at the leader, and two at the other follower.
   assert.match(headline(run, outage.to - 10), /e3 cannot reach the leader. For the others, \w+ write latency is 30/);
-  const open = (t) => withoutCutOff(run, t, waysAt(run, t, "write")).map(({ client }) => client);
+  const open = (t) => [...new Set(withoutCutOff(run, t, waysAt(run, t, "write")).map(({ client }) => client))];
   assert.deepEqual(open(outage.to - 10), ["e1", "e2"]);
   assert.deepEqual(open(outage.to + 10), ["e1", "e2", "e3"]);
 });
