@@ -66,7 +66,7 @@ RunBatch(std::size_t count,
     {
         interruption.emplace();
     }
-    BatchProgress progress(options.title, 0);
+    BatchProgress progress(options.title, 0, options.things);
     RunInProcesses(
         count,
         options.jobs,

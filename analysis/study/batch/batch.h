@@ -22,8 +22,9 @@ struct BatchOptions
     /// results do not depend on the machine. A study lowers it where the user can set a limit, or
     /// where the input is someone else's.
     unsigned seconds = 3600;
-    std::uint64_t memory = 0; //!< The limit for each task, in bytes; 0: none.
-    std::string title = {};   //!< Of the progress; empty: none is shown.
+    std::uint64_t memory = 0;    //!< The limit for each task, in bytes; 0: none.
+    std::string title = {};      //!< Of the progress; empty: none is shown.
+    std::string things = "runs"; //!< What the progress counts.
     /// Whether Ctrl-C only stops the batch, so that the caller can use what has ended.
     bool interruptible = false;
 };

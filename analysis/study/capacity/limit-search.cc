@@ -4,6 +4,7 @@
 #include "analysis/results/length/overload.h"
 #include "analysis/results/measured-requests.h"
 #include "analysis/results/warnings/warnings.h"
+#include "analysis/study/capacity/trial-json.h"
 
 #include <algorithm>
 
@@ -98,6 +99,32 @@ SearchLimit(SearchAxis& axis, Capacity found)
         FindBracket(found);
     }
     return found;
+}
+
+std::vector<Capacity>
+SearchLimits(std::span<const std::unique_ptr<SearchAxis>> axes,
+             const Capacity& asked,
+             const BatchOptions& options)
+{
+    std::vector<Capacity> all;
+    RunBatch(
+        axes.size(),
+        options,
+        [&](std::size_t i) {
+            const auto found = SearchLimit(*axes[i], asked);
+            return nlohmann::ordered_json(
+                nlohmann::json{{"curve", found.curve}, {"transport", found.transport}});
+        },
+        [&](std::size_t, const TaskOutcome& search) {
+            search.ThrowFailure(asked.scenario);
+            const nlohmann::json sent = search.value;
+            auto& found = all.emplace_back(asked);
+            sent.at("curve").get_to(found.curve);
+            sent.at("transport").get_to(found.transport);
+            FindBracket(found);
+            return true;
+        });
+    return all;
 }
 
 Trial

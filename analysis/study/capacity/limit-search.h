@@ -2,7 +2,11 @@
 // The search for a limit, along any setting.
 #pragma once
 
+#include "analysis/study/batch/batch.h"
 #include "analysis/study/capacity/capacity.h"
+
+#include <memory>
+#include <span>
 
 namespace etcdlab::study
 {
@@ -22,6 +26,11 @@ class SearchAxis
 
 /// @param found the question, without a curve
 Capacity SearchLimit(SearchAxis& axis, Capacity found);
+
+/// The same for several axes, each in a worker process.
+std::vector<Capacity> SearchLimits(std::span<const std::unique_ptr<SearchAxis>> axes,
+                                   const Capacity& asked,
+                                   const BatchOptions& options);
 
 /// What the runs of a scenario with each of its leaders show. @param runs see RunEveryLeader
 Trial TrialOf(const Scenario& scenario,

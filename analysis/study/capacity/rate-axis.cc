@@ -146,22 +146,26 @@ class RateAxis : public SearchAxis
 Capacity
 SearchWithEveryLeader(Scenario scenario, const Capacity& asked, const Repeater& repeater)
 {
-    const auto rateOf = [](const Capacity& each) { return each.best ? each.best->value : 0; };
     const auto leaders = PossibleLeaders(scenario);
-    std::vector<Capacity> all;
-    std::vector<std::pair<double, std::string>> byLeader;
+    std::vector<std::unique_ptr<SearchAxis>> axes;
     for (const auto& each : leaders)
     {
         scenario.leader = each.leader;
-        RateAxis axis(scenario, repeater);
-        byLeader.emplace_back(rateOf(all.emplace_back(SearchLimit(axis, asked))), each.leader);
+        axes.push_back(std::make_unique<RateAxis>(scenario, repeater));
     }
-    auto lowest = std::ranges::min(all, {}, rateOf);
-    if (leaders.size() > 1)
+    if (axes.size() == 1)
     {
-        std::ranges::stable_sort(byLeader, {}, [](const auto& each) { return each.first; });
-        lowest.byLeader = byLeader;
+        return SearchLimit(*axes.front(), asked);
     }
+    const auto all = SearchLimits(
+        axes, asked, {.jobs = repeater.jobs, .title = scenario.name, .things = "leaders"});
+    const auto rateOf = [](const Capacity& each) { return each.best ? each.best->value : 0; };
+    auto lowest = std::ranges::min(all, {}, rateOf);
+    for (std::size_t i = 0; i < all.size(); ++i)
+    {
+        lowest.byLeader.emplace_back(rateOf(all[i]), leaders[i].leader);
+    }
+    std::ranges::stable_sort(lowest.byLeader, {}, [](const auto& each) { return each.first; });
     return lowest;
 }
 
