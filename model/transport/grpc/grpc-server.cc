@@ -4,6 +4,7 @@
 #include <ns3/simulator.h>
 
 #include <algorithm>
+#include <deque>
 #include <stdexcept>
 #include <utility>
 #include <vector>
@@ -25,8 +26,8 @@ struct GrpcServer::Session : std::enable_shared_from_this<GrpcServer::Session>
     std::shared_ptr<GrpcTraffic> traffic;
     std::shared_ptr<std::vector<GrpcMethodCounts>> methods;
     std::map<std::uint32_t, GrpcServerStreamPtr> streams; //!< by stream id
-    /// Ids of the unary calls without an answer yet, ascending.
-    std::vector<std::uint32_t> running;
+    /// Ids of the unary calls without an answer yet, ascending. An overload leaves many, and ends the oldest first.
+    std::deque<std::uint32_t> running;
 
     /// Count a new call. @return the method's index in `methods`
     std::size_t Start(std::string_view method, bool streaming);
