@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-2.0-only
 #include "analysis/run/settler.h"
 
+#include "analysis/results/length/run-length.h"
 #include "helper/kubernetes-helper.h"
 #include "helper/scenario/checks.h"
 #include "model/client/kv-client.h"
@@ -280,9 +281,15 @@ Settler::HasMeasuredEnough() const
     {
         return false;
     }
+    const auto sent = m_load.SentIn(sample);
+    if (static_cast<double>(sent.size()) <
+            std::min(RequestsForPercentile(m_scenario), MostRequestsOfStage(m_scenario)) &&
+        sample.Length() < LONGEST_STAGE)
+    {
+        return false;
+    }
     std::vector<SentRequest> served;
-    std::ranges::copy_if(
-        m_load.SentIn(sample), std::back_inserter(served), &SentRequest::succeeded);
+    std::ranges::copy_if(sent, std::back_inserter(served), &SentRequest::succeeded);
     return sample.Length() >= MOST_HORIZONS * m_settling->lastHorizon.Length() ||
            HalvesAreAlike(
                sample, LATENCIES_ALIKE, [&](Window half) { return MeanLatencyMs(served, half); });

@@ -61,6 +61,7 @@ Read(Document document, const std::string& label, const std::vector<std::string>
     scenario.automatic = {automatic.count || saved.count, automatic.warmup || saved.warmup};
     const auto applies = scenario.AutomaticLengths();
     scenario.automatic = applies == AutomaticConfig() ? std::nullopt : std::optional(applies);
+    scenario.percentile = applies.count ? scenario.percentile : Share{};
     scenario.Complete();
     CheckScenario(scenario, document);
     return scenario;

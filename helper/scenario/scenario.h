@@ -82,6 +82,7 @@ struct Scenario
     std::optional<LeaderPolicyConfig> leaderPolicy = {};
     /// Whether a command runs a scenario without a `leader` once, instead of with each possible leader.
     bool leaderIsElected = false;
+    Share percentile = {}; //!< See RequestsForPercentile.
     bool defaultInterfaces = true;
 
     bool operator==(const Scenario&) const = default;
@@ -283,6 +284,12 @@ Describe(Visitor& v, Scenario& c)
                {.help = "Records in a saved scenario that workload.count or workload.warmup was "
                         "not specified and is chosen automatically. If null, both are fixed",
                 .unwrittenIfUnset = true});
+    v.Field("percentile",
+            c.percentile,
+            {.help = "A percentile of latency above p99, such as 99.9%, for which a run of "
+                     "automatic length measures enough requests. A sweep sets it from its metrics",
+             .max = 1,
+             .unwrittenIfUnset = true});
     v.Optional("kubernetes",
                c.kubernetes,
                {.help = "A Kubernetes cluster, whose API servers generate the load in place of "

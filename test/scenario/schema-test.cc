@@ -56,7 +56,7 @@ Complete(const std::vector<std::string>& settings = {})
         R"({"default_link": {"rtt": "1ms"}, "links": {"api-e1": {"rtt": "2ms"}}, "proxy": {}, "prometheus": {}, "kubernetes": {},
             "background": {"e1": {"from": "api", "to": "e1"}},
             "member": {"wal_disk": "nvme", "peer_read_deadline": true},
-            "member_overrides": {"e1": {}}, "random_faults": {}, "deadline": "2s",
+            "member_overrides": {"e1": {}}, "random_faults": {}, "deadline": "2s", "percentile": "99.9%",
             "objectives": ["survive single"], "failure_rates": {"node-loss": {"per_year": 1, "repair": "1h"}},
             "topology": {"regions": {"eu": ["fra"]}, "joining": ["e4"], "sites": {"fra": ["e1"]}, "workers": {"fra": 2}}, "faults": [
             {"type": "add-member", "for": "1s", "target": "e4", "learner": true, "start_after": "1s"},

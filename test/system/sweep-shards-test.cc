@@ -155,6 +155,22 @@ TEST_F(ShardedSweep, AStoppingRuleThatIsMetLeavesNothingMissing)
               0);
 }
 
+TEST_F(ShardedSweep, RunsOfAutomaticLengthHaveTenRequestsAboveThePercentile)
+{
+    Write("s.yaml", "default_link: {rtt: 2ms}\nleader: e1");
+    for (const std::string faults : {"[]", "[{at: 1s, type: crash, target: e3}]"})
+    {
+        Write("plan.yaml",
+              "scenario: s.yaml\naxes: [list: [faults: " + faults +
+                  "]]\nmetrics: {p: /latency_ms/put/all/p99.9, n: /latency_ms/put/all/count}");
+        const auto swept = nlohmann::json::parse(Run("sweep plan.yaml --set-aside --json").out);
+        EXPECT_GE(swept["points"][0]["metrics"]["n"]["mean"], 10'000) << faults;
+        EXPECT_TRUE(swept["warnings"].empty()) << swept["warnings"];
+    }
+    EXPECT_NE(Run("export csv results/plan.db").out.find("--set percentile=99.9%"),
+              std::string::npos);
+}
+
 TEST_F(ShardedSweep, EveryReaderRepeatsTheWarningsOfTheSweep)
 {
     const auto expectEverywhere = [&](const std::string& text) {

@@ -8,6 +8,7 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <ranges>
 
 namespace etcdlab
 {
@@ -28,6 +29,8 @@ constexpr double LATENCIES_OF_WARM_UP = 15;
 constexpr double RESERVE = 1.2;
 /// In a closed loop, clients leave their warm-up at different times. They are measured together if the run is longer.
 constexpr double TIMES_THE_WARMUP = 3;
+/// The requests above a percentile. The default measurement of three API servers has nine above its p99.
+constexpr double ABOVE_PERCENTILE = 10;
 
 /// A cluster whose requests fail has no precise latency to wait for.
 bool
@@ -37,6 +40,18 @@ HasFailures(const RunResult& result)
     const auto failed = std::ranges::count_if(
         result.requests, [](const auto& request) { return request.outcome != "ok"; });
     return failed * ONE_IN > std::ssize(result.requests);
+}
+
+/// The measured requests of the operation that has fewest. @param measured not empty
+double
+RequestsOfRarestOperation(const RequestList& measured)
+{
+    std::map<Symbol, double> counts;
+    for (const auto* request : measured)
+    {
+        ++counts[request->operation];
+    }
+    return std::ranges::min(counts | std::views::values);
 }
 
 } // namespace
@@ -109,22 +124,32 @@ HasSteadyLatency(std::span<const SentRequest> requests, Window stretch)
 }
 
 double
+RequestsForPercentile(const Scenario& scenario)
+{
+    return scenario.percentile.value > 0 ? ABOVE_PERCENTILE / (1 - scenario.percentile.value) : 0;
+}
+
+double
 MissingFactor(const Scenario& scenario, const RunResult& soFar)
 {
-    if (MeasuredRequests(soFar.requests).empty())
+    const auto measured = MeasuredRequests(soFar.requests);
+    if (measured.empty())
     {
         return 2;
     }
+    const double ofPercentile =
+        RequestsForPercentile(scenario) / RequestsOfRarestOperation(measured);
     const auto state = AnalyzeWithOverload(scenario, soFar, std::nullopt);
     if (state.throughput == 0 || HasFailures(soFar))
     {
-        return state.unsampledFactor;
+        return std::max(state.unsampledFactor, ofPercentile);
     }
     const auto& load = scenario.workload;
     const bool areApart = load.rate == 0 && scenario.ClientNodes().size() > 1 && !scenario.until;
     return std::max({RESERVE * (scenario.until ? state.ofUntil : state.widest).Factor(),
                      state.turnoverFactor,
                      state.unsampledFactor,
+                     ofPercentile,
                      areApart ? TIMES_THE_WARMUP * static_cast<double>(load.warmup) /
                                     static_cast<double>(load.count)
                               : 0,

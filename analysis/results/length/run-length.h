@@ -28,6 +28,9 @@ bool HasKeptSlowingDown(std::span<const SentRequest> requests, Window soFar);
 
 bool HasSteadyLatency(std::span<const SentRequest> requests, Window stretch);
 
+/// The requests that a run measures at least, so that some are above Scenario::percentile.
+double RequestsForPercentile(const Scenario& scenario);
+
 /// How many times as long a measurement must be; at most 1 if it is long enough.
 /// @param scenario with the lengths so far  @param soFar with the requests that have ended
 double MissingFactor(const Scenario& scenario, const RunResult& soFar);

@@ -3,6 +3,7 @@
 
 #include "analysis/input/plan-reader.h"
 #include "analysis/output/text.h"
+#include "analysis/results/numbers/statistics.h"
 #include "analysis/study/metrics/metric-table.h"
 #include "analysis/study/sweep/columns.h"
 #include "analysis/study/sweep/points.h"
@@ -254,6 +255,25 @@ CheckSeeds(const PlanReader& root, const SweepPlan& plan)
     }
 }
 
+/// A percentile beyond those of every run needs longer ones. As a setting, it is part of each run's command.
+void
+AddPercentileSetting(const std::vector<SweepMetric>& metrics, Json& plan)
+{
+    std::string highest = "p99";
+    for (const auto& metric : metrics)
+    {
+        const auto name = metric.path.Quantile();
+        if (const auto share = QuantileShare(name); share > QuantileShare(highest) && share < 1)
+        {
+            highest = name;
+        }
+    }
+    if (highest != "p99" && plan.value("settings", Json::object()).is_object())
+    {
+        plan["settings"].emplace("percentile", highest.substr(1) + "%");
+    }
+}
+
 /// The part of a plan that decides on the runs' numbers. The rest may change between sessions.
 std::string
 DesignText(Json plan, const Json& inputs)
@@ -293,8 +313,8 @@ ReadReplications(const PlanReader& root, SweepPlan& plan)
 SweepPlan
 ReadSweepPlan(std::string_view text, const std::string& label, const Json& inputs)
 {
-    const auto written = ParsePlan(text, label);
-    const auto& document = written.document;
+    auto written = ParsePlan(text, label);
+    auto& document = written.document;
     const PlanReader root(document, "");
     root.Known({"$schema",
                 "description",
@@ -329,6 +349,7 @@ ReadSweepPlan(std::string_view text, const std::string& label, const Json& input
     {
         ReadLimits(root.Object("limits"), plan);
     }
+    AddPercentileSetting(plan.metrics, document.value);
     MakePoints(root, plan);
     const auto needsScenario = [](const SweepPoint& point) {
         return point.scenario.empty() && !point.topology;
