@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <regex>
 
 namespace etcdlab
 {
@@ -263,6 +264,17 @@ TEST_F(LengthOfRun, CountsABacklogOfWatchEventsAsAnOverload)
     EXPECT_TRUE(Run("run watch.yaml --rate 900/s")
                     .out.starts_with("Overloaded: the cluster cannot keep up with 900 writes per "
                                      "second and their watch events"));
+}
+
+TEST_F(LengthOfRun, HasTheDelayOfWatchEventsInItsSummary)
+{
+    // Two watchers get each of 50 writes. The last events may still be on their way.
+    const auto run = Run("run watch.yaml --concurrency 1 --set workload.count=50 "
+                         "--set workload.warmup=0 --set workload.watchers=2");
+    EXPECT_TRUE(std::regex_search(
+        run.out,
+        std::regex(R"(Watch delay +mean .* ms +p99 .* ms +\((98|99|100) events to api\))")))
+        << run.out;
 }
 
 TEST_F(LengthOfRun, InASearchFindsTheCapacityOfWatches)

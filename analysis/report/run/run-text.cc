@@ -330,6 +330,25 @@ CatchUpTexts(const RunFacts& facts)
     return texts;
 }
 
+std::vector<std::string>
+WatchDelayTexts(const Summary& run)
+{
+    std::vector<std::string> texts;
+    for (const auto& [node, delay] : run.watchDelay)
+    {
+        if (delay.count > 0)
+        {
+            texts.push_back(fmt::format("mean {} ms   p50 {} ms   p99 {} ms   ({} to {})",
+                                        ShownNumber(delay.mean),
+                                        ShownNumber(delay.p50),
+                                        ShownNumber(delay.p99),
+                                        output::Grouped(SpokenCount(delay.count, "event")),
+                                        node));
+        }
+    }
+    return texts;
+}
+
 /// Those of the scenario's `metrics`.
 std::vector<Field>
 RegisteredMetricFields(const Summary& run)
@@ -353,6 +372,7 @@ ResultsBlock(const Summary& run, const std::vector<RequestRecord>& requests, boo
     };
     add(LatencyFields(run, requests, {study::Subject::WRITES}));
     add(LatencyFields(run, requests, {study::Subject::READS}));
+    add(UnderLabel("Watch delay", WatchDelayTexts(run)));
     fields.push_back({"Throughput", ThroughputText(run)});
     add(UnderLabel("95 % intervals", IntervalTexts(run)));
     fields.push_back({"Failed",
