@@ -93,7 +93,6 @@ nav:
       - reference/review.md
       - reference/advise.md
       - reference/result-keys.md
-      - reference/warnings.md
       - reference/policies.md
       - reference/ns3-attributes.md
       - reference/limits.md

@@ -33,7 +33,7 @@ def broken(page: Path) -> Iterator[str]:
         for path in re.findall(r"`((?:model|helper|analysis|scenarios|test|docs)/[\w./-]+)`", text):
             if not (re.search("NAME|VERSION", path) or (ROOT / path).exists() or (page.parent / path).exists()):
                 yield path
-    # The steps of a put in docs/developers/architecture.md.
+    # The steps of a put in model/README.md.
     for path, names in re.findall(r"^\| \d+\. .* \| `(\S+\.cc)` \| (`.*`) \|$", text, re.M):
         source = (ROOT / "model" / path).read_text(encoding="utf-8")
         yield from (f"{name} in {path}" for name in re.findall(r"`(\w+)`", names) if f"::{name}(" not in source)

@@ -5,7 +5,6 @@ import csv
 import itertools
 import json
 import os
-import re
 import shlex
 import shutil
 import subprocess
@@ -30,7 +29,7 @@ def setUpModule():
     os.chdir(unittest.enterModuleContext(tempfile.TemporaryDirectory()))
     call(f"cmake --install '{BUILD}' --prefix prefix")
     shutil.copytree("prefix/share/etcdlab/template", ".", dirs_exist_ok=True)
-    shown = re.findall(r"```cpp\n(.*?)```", (ROOT / "docs/reference/policies.md").read_text(), re.S)
+    shown = [file.read_text() for file in sorted(Path("examples").glob("*.cc"))]
     cases = [(ROOT / f"test/system/cases/extending/{name}.cc.txt").read_text() for name in ("mine", "uneven")]
     Path("more.cc").write_text("".join(shown + cases))
     with open("CMakeLists.txt", "a") as file:

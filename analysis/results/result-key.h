@@ -43,7 +43,7 @@ std::vector<ListedKey> SummaryKeys();
 /// All tables that a run can have.
 std::vector<ListedTable> ResultTables();
 
-/// The text of docs/reference/result-keys.md.
+/// The tables of keys and columns in docs/reference/result-keys.md.
 std::string FiguresPage();
 
 } // namespace etcdlab

@@ -413,7 +413,7 @@ Describe(SummaryVisitor& v, Summary& s)
         {"load_start_ms", "ms", "time at which the measured load started; faults count from it"},
         f.loadBegin);
     v.Field({"leader", "", "the leader at the end of the run; empty if there was none"}, f.leader);
-    v.Field({"warnings", "", "[warnings](warnings.md) about the scenario or the result"},
+    v.Field({"warnings", "", "[warnings](#warnings) about the scenario or the result"},
             f.warnings,
             InFile::NEWER);
     v.Field({"conditions", "", "what a [comparison](metrics.md) needs to know of the scenario"},

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # A unity build compiles a group of files as one translation unit, which instantiates the templates that they share only once.
+# Most compile time goes into those. For the same reason, the product uses model/base/json-text.h and regular-expression.h instead of
+# nlohmann's parse and dump, and of std::regex.
 
 # etcdlab_join_by_folder(TARGET [TREE...])
 # Makes one group of each folder. All folders in a TREE (the first that matches) make one group together. A TREE is a regular

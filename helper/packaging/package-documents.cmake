@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 # Run by `cmake --install`: generates the man page, the shell completions, the manual, the changelog and the copyright file.
 # `version`, `maintainer` and `source` come from package.cmake.
+#
+# Add the notice of a new header-only library here, and to scenarios/build-page.sh if the web app uses it. package-archive.cmake
+# adds those of shared libraries, and test/notices.sh checks all.
 set(prefix "$ENV{DESTDIR}${CMAKE_INSTALL_PREFIX}")
 
 get_filename_component(prefix ${prefix} ABSOLUTE) # MkDocs would resolve a relative path in the source tree

@@ -3,6 +3,13 @@
 //
 // FindEtcdVersion("3.5.11") looks one up. For a text from a page, a log or a program, which may name a release that is not
 // known, there is NearestEtcdVersion("3.8.0-alpha.0"): it gives the name "3.7".
+//
+// To add a version, here or in model/kubernetes/versions.h:
+// 1. Add a line to the table. It behaves like the previous one at first. For a patch release of etcd, raise `newest` instead.
+// 2. For each difference in the upstream source, add a property with the release that introduced it, and a test. The model
+//    queries the property, never the version's name.
+// 3. Run `etcdlab emulate baseline --compare` with the real binaries, and add the measurements to scenarios/reference.
+// 4. Run test/renew.sh.
 #pragma once
 
 #include "model/base/versions.h"

@@ -24,24 +24,8 @@ if(ETCDLAB_SANITIZE)
     return()
 endif()
 
-# The files that the manual shows as examples of extensions are built: into the program, and into a test program.
-set(pages ${PROJECT_SOURCE_DIR}/docs/reference/policies.md)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${pages})
-set(extracted ${CMAKE_CURRENT_BINARY_DIR}/extracted)
-file(REMOVE_RECURSE ${extracted})
-execute_process(COMMAND awk -v to=${extracted} -f ${tests}/shown-files.awk ${pages} COMMAND_ERROR_IS_FATAL ANY)
-file(GLOB_RECURSE files RELATIVE ${extracted} ${extracted}/*.cc)
-foreach(file ${files})
-    if(EXISTS ${PROJECT_SOURCE_DIR}/${file}) # a user has followed the manual
-        file(WRITE ${extracted}/${file} "")
-    endif()
-    # The copy changes only with its text, so configuring again recompiles nothing.
-    set(copy ${CMAKE_CURRENT_BINARY_DIR}/shown/${file})
-    get_filename_component(folder ${copy} DIRECTORY)
-    file(MAKE_DIRECTORY ${folder})
-    file(COPY_FILE ${extracted}/${file} ${copy} ONLY_IF_DIFFERENT)
-    list(APPEND shown_policies ${copy})
-endforeach()
+# The template's examples of policies are built into the program, and into a test program.
+file(GLOB shown_policies CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/template/examples/*.cc)
 add_library(etcdlab-shown OBJECT ${shown_policies})
 target_link_libraries(etcdlab-shown PRIVATE etcdlab-pure)
 add_executable(etcdlab-with-shown $<TARGET_OBJECTS:etcdlab-commands>)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-2.0-only
-// The policies that docs/reference/policies.md shows. They are linked only into this test program.
+// The policies in scenarios/template/examples. They are linked only into this test program.
 #include "analysis/closed-form/scenario-form.h"
 #include "analysis/metric/metric.h"
 #include "model/proxy/target-policy/target-policy.h"

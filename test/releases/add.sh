@@ -33,8 +33,7 @@ options() {
 options >options.txt
 
 mkdir cpp sweep
-# Up to 0.5.0, the examples were in the READMEs of the source folders.
-find "$source" -path "$source/build" -prune -o -name '*.md' -exec awk -v to=cpp -f "$here/../shown-files.awk" {} +
+cp -r "$source"/scenarios/template/examples cpp
 cp "$source"/scenarios/examples/etcdlab-thesis.cc "$source"/scenarios/*.cc cpp
 (cd "$source" && cp --parents scenarios/{.,plans,profiles}/*.{json,csv} "$work")
 find scenarios -name '*.schema.json' -delete

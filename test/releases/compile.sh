@@ -9,7 +9,7 @@ tar -xzf "$1" -C "$work"
 cd "$work"
 compile() { "${CXX:-c++}" -std=c++23 -I"$source" -I"$source/helper" -DNS3_{LOG,ASSERT}_ENABLE "$@" -lSQLiteCpp -lsqlite3 -lfmt -lutf8proc -lyaml; }
 
-find cpp/{model,helper,analysis} -name '*.cc' -printf '#include "%p"\n' >shown.cc
+find cpp -mindepth 2 -name '*.cc' -printf '#include "%p"\n' >shown.cc
 IFS=: read -ra commands <<<"$2"
 compile shown.cc "${commands[@]}" "${@:3}" -o etcdlab
 run() { ./etcdlab run "$@" --out run >/dev/null; }

@@ -90,7 +90,10 @@ class Documentation : public testing::Test
 
 TEST_F(Documentation, WhatIsShownAsFilesWorks)
 {
-    // The program has been built with the files that this page shows (test/integration/CMakeLists.txt).
+    // The program has been built with the template's examples (test/integration/CMakeLists.txt).
+    const auto excerpt = Blocks(SOURCE / "docs/reference/policies.md", "cpp").at(0);
+    EXPECT_NE(Contents(SOURCE / "scenarios/template/examples/first.cc").find(excerpt),
+              std::string::npos);
     m_program = PROGRAM_WITH_SHOWN;
     EXPECT_GE(RunCommands({"docs/reference/policies.md"}), 6);
     // A setting that one policy has, declared in its one file, is known everywhere.

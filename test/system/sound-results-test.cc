@@ -130,16 +130,6 @@ TEST(LinkFaults, KeepTheReturnDelay)
         0.1);
 }
 
-TEST(Warnings, AreAllInTheManual)
-{
-    const auto manual = Contents(ETCDLAB_SOURCE_DIR "/docs/reference/warnings.md");
-    for (const auto& kind : WarningKinds())
-    {
-        const auto row = "| `" + std::string(kind.code) + "` | " + std::string(kind.meaning) + " |";
-        EXPECT_NE(manual.find(row), std::string::npos) << row;
-    }
-}
-
 class SoundProgram : public ProgramFixture
 {
   protected:

@@ -2,6 +2,7 @@
 // etcdlab schema: prints the JSON Schema of scenarios.
 #include "analysis/app/cli/commands.h"
 #include "analysis/results/result-key.h"
+#include "analysis/results/warnings/warnings.h"
 #include "helper/attribute-reference.h"
 #include "helper/scenario/read-profile.h"
 #include "helper/schema/scenario-reference.h"
@@ -51,7 +52,7 @@ AddSchemaCommand(CLI::App& app)
             {
                 throw CLI::ExcludesError("--results", *profiles ? "--profiles" : "--reference");
             }
-            std::cout << FiguresPage();
+            std::cout << FiguresPage() << WarningsSection();
             return;
         }
         const auto schema = *profiles ? ProfileSchema() : ScenarioSchema();

@@ -33,11 +33,13 @@ SectionOfFile(const std::string& file, const std::vector<ListedKey>& keys)
 std::string
 FiguresPage()
 {
-    auto text = "# Result keys and columns\n"
-                "This page lists every key of `summary.json` and every column of the CSV files. "
-                "`etcdlab schema --results` generates it.\n"
-                "[Results](results.md) explains the files.\n" +
-                SectionOfFile("summary.json", SummaryKeys());
+    auto text =
+        "# Result keys and columns\n"
+        "This page lists every key of `summary.json`, every column of the CSV files and every "
+        "warning. "
+        "`etcdlab schema --results` generates it.\n"
+        "[Results](results.md) explains the files.\n" +
+        SectionOfFile("summary.json", SummaryKeys());
     for (const auto& table : ResultTables())
     {
         text += SectionOfFile(table.file, table.columns);

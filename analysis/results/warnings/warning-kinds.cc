@@ -133,6 +133,17 @@ WarningKinds()
     return KINDS;
 }
 
+std::string
+WarningsSection()
+{
+    std::string text = "\n## Warnings\n| code | meaning |\n|---|---|\n";
+    for (const auto& kind : WarningKinds())
+    {
+        text += "| `" + std::string(kind.code) + "` | " + std::string(kind.meaning) + " |\n";
+    }
+    return text;
+}
+
 WarningKind
 KindOfWarning(std::string_view code)
 {

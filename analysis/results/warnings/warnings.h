@@ -21,8 +21,11 @@ struct WarningKind
     MetricGroups affects = metric_group::ALL;
 };
 
-/// All that this release has. docs/reference/warnings.md lists them, too.
+/// All that this release has.
 std::span<const WarningKind> WarningKinds();
+
+/// Their table in docs/reference/result-keys.md.
+std::string WarningsSection();
 
 /// A code of another release affects all metrics.
 WarningKind KindOfWarning(std::string_view code);

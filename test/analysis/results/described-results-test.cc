@@ -2,6 +2,7 @@
 // What follows from the descriptions of results: the same is read as was written, and the manual.
 #include "analysis/results/files/result-tables.h"
 #include "analysis/results/summary-visitor.h"
+#include "analysis/results/warnings/warnings.h"
 
 #include <gtest/gtest.h>
 
@@ -171,7 +172,8 @@ TEST(DescribedResults, ThoseOfTheFirstReleaseAreRead)
 
 TEST(DescribedResults, TheManualListsThem)
 {
-    EXPECT_EQ(FiguresPage(), ReadFile(ETCDLAB_SOURCE_DIR "/docs/reference/result-keys.md"))
+    EXPECT_EQ(FiguresPage() + WarningsSection(),
+              ReadFile(ETCDLAB_SOURCE_DIR "/docs/reference/result-keys.md"))
         << "test/renew.sh quick regenerates it";
 }
 
