@@ -336,7 +336,7 @@ RunInProcesses(std::size_t tasks,
             next += share.size();
             pool.Start(std::move(share));
         }
-        for (auto& [number, result] : pool.Wait())
+        for (auto& [number, result] : pool.Wait(POLL_MILLISECONDS))
         {
             early.emplace(number, std::move(result));
         }

@@ -109,14 +109,17 @@ class ProcessPool
     double m_seconds = 0; //!< that they took
 };
 
+/// The longest wait for results, after which progress is shown again.
+inline constexpr int POLL_MILLISECONDS = 500;
+
 /**
  * Run all tasks. They must not write to standard output, unless they are silent.
  *
  * @param jobs the number of processes at a time
  * @param task called in the child with the task's number, from 0
  * @param done called in the parent with each result, in the order of the tasks; false: stop
- * @param looked called in the parent with the number of ended tasks, whenever a task has ended or a
- *        signal has come. Returns false to stop; then `done` still gets all results that are there
+ * @param looked called in the parent with the number of ended tasks, whenever a task has ended, a
+ *        signal has come or POLL_MILLISECONDS have passed. Returns false to stop; then `done` still gets all results that are there
  * @throws std::system_error if no process can be started
  */
 void RunInProcesses(std::size_t tasks,

@@ -87,7 +87,6 @@ RunBatch(std::size_t count,
 void
 RunQueue(const TaskQueue& queue, const BatchOptions& options, const BatchTask& task)
 {
-    constexpr int POLL_MILLISECONDS = 500;
     ProcessPool pool(RulesOfBatch(options), InWorker(task));
     for (;;)
     {

@@ -5,9 +5,24 @@
 
 #include <algorithm>
 #include <cmath>
+#include <fmt/core.h>
 
 namespace etcdlab::study
 {
+
+namespace
+{
+
+/// "0:34", "27:45:00"
+std::string
+ClockText(double seconds)
+{
+    const auto whole = std::llround(seconds);
+    return whole >= 3600 ? fmt::format("{}:{:02}:{:02}", whole / 3600, whole / 60 % 60, whole % 60)
+                         : fmt::format("{}:{:02}", whole / 60, whole % 60);
+}
+
+} // namespace
 
 BatchProgress::BatchProgress(std::string title, std::uint64_t before, std::string things)
     : m_things(std::move(things)),
@@ -42,15 +57,13 @@ ProgressText(std::uint64_t ended,
     if (ended > before && elapsed > 0)
     {
         const double rate = static_cast<double>(ended - before) / elapsed;
-        const auto left = static_cast<std::uint64_t>(
-            std::round(static_cast<double>(known - std::min(ended, known)) / rate));
-        const auto two = [](std::uint64_t number) {
-            return (number < 10 ? "0" : "") + std::to_string(number);
-        };
-        text += ", " + TrimmedNumber(rate, 1) + "/s, " +
-                (left >= 3600 ? std::to_string(left / 3600) + ":" : "") +
-                (left >= 3600 ? two(left / 60 % 60) : std::to_string(left / 60)) + ":" +
-                two(left % 60) + " left";
+        const auto shown = TrimmedNumber(rate, 1);
+        text += (shown == "0" ? "" : ", " + shown + "/s") + ", " +
+                ClockText(static_cast<double>(known - std::min(ended, known)) / rate) + " left";
+    }
+    else
+    {
+        text += ", after " + ClockText(elapsed);
     }
     return failed == 0 ? text : text + ", " + std::to_string(failed) + " failed";
 }

@@ -406,7 +406,8 @@ TEST(BatchProgress, SaysRateAndTimeLeftOfThisSession)
     EXPECT_EQ(ProgressText(512, 4000, 500, 3, 2),
               "12 %, 512 of 4000 runs, 6/s, 9:41 left, 3 failed");
     EXPECT_EQ(ProgressText(100, 100000, 0, 0, 100), "0 %, 100 of 100000 runs, 1/s, 27:45:00 left");
-    EXPECT_EQ(ProgressText(0, 10, 0, 0, 1), "0 %, 0 of 10 runs");
+    EXPECT_EQ(ProgressText(0, 10, 0, 0, 1), "0 %, 0 of 10 runs, after 0:01");
+    EXPECT_EQ(ProgressText(1, 3, 0, 0, 40, "leaders"), "33 %, 1 of 3 leaders, 1:20 left");
 }
 
 } // namespace
