@@ -98,14 +98,14 @@ TEST_F(Loads, HaveACapacityThatRunsConfirm)
 TEST_F(Loads, HaveTheCapacityOfTheirWorstLeader)
 {
     Write("three.yaml",
-          "default_link: {rtt: 2ms}\nlinks: {api-e1: {rtt: 4ms}, api-e2: {rtt: 3ms}}\n"
-          "member_overrides: {e3: {disk: hdd}}\nworkload: {value_size: 200KiB}");
-    auto all = JsonOf("capacity three.yaml --p99 300ms");
-    ASSERT_EQ(all["capacity_by_leader"].size(), 3U);
+          "default_link: {rtt: 2ms}\ntransport: message\nmember: {cpu: {time_factor: 30}}\n"
+          "member_overrides: {e3: {cpu: {cores: 1}}}");
+    auto all = JsonOf("capacity three.yaml --p99 200ms");
+    ASSERT_EQ(all["capacity_by_leader"].size(), 2U) << "e1 and e2 are alike";
     int worst = 0;
     for (const auto& [leader, rate] : all["capacity_by_leader"].items())
     {
-        const auto own = JsonOf("capacity three.yaml --p99 300ms --set leader=" + leader);
+        const auto own = JsonOf("capacity three.yaml --p99 200ms --set leader=" + leader);
         EXPECT_EQ(own["capacity_per_s"], rate) << leader;
         EXPECT_GE(rate, all["capacity_per_s"]) << leader;
         worst += own["curve"] == all["curve"] && own["warnings"] == all["warnings"] ? 1 : 0;

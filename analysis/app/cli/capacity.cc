@@ -105,6 +105,8 @@ AddCapacityCommand(CLI::App& app)
             "The setting whose limit is sought, and the range to search [the request rate]")
         ->type_name("KEY[=FROM..TO]");
     AddObjectiveOption(*command, options->question.objectives);
+    command->get_option("--objective")
+        ->description("What must hold up to the limit, such as 'write_mean_ms<=50ms'");
     command->add_option("--p99", options->p99, "Short for --objective 'request_p99_ms <= DURATION'")
         ->type_name("DURATION");
     AddOutputOption(

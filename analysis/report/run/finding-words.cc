@@ -119,10 +119,8 @@ std::string
 OverloadClause(const Summary& run, const std::string& noun)
 {
     const auto& facts = run.facts;
-    const auto offered =
-        fmt::format("{} {}s per second",
-                    output::Grouped(ThreeDigits(facts.offeredPerSecond.value_or(0))),
-                    noun);
+    const auto rate = output::Grouped(ThreeDigits(facts.offeredPerSecond.value_or(0)));
+    const auto offered = fmt::format("{} {}s per second", rate, noun);
     const bool hadFaults = !facts.faults.empty();
     if (!hadFaults && std::ranges::count(facts.warnings, "full-database", &Warning::code) == 0)
     {
@@ -133,8 +131,10 @@ OverloadClause(const Summary& run, const std::string& noun)
                                offered,
                                BottleneckTextOf(facts));
         }
-        return fmt::format("the cluster completed {} of {}, and the bottleneck is {}",
-                           output::Grouped(ThreeDigits(run.throughputPerSecond)),
+        const auto completed = output::Grouped(ThreeDigits(run.throughputPerSecond));
+        return fmt::format("the cluster {} {}, and the bottleneck is {}",
+                           completed == rate ? "slowly falls behind with"
+                                             : "completed " + completed + " of",
                            offered,
                            BottleneckTextOf(facts));
     }

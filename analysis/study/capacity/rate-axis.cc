@@ -21,6 +21,7 @@ constexpr double LOWEST_RATE = 0.1;      //!< Likewise.
 constexpr double HIGHEST_RATE = 1e6;     //!< Likewise: the limit of workload.rate.
 constexpr double LARGEST_STEP = 8;       //!< From one rate to the next.
 constexpr double FEWEST_REQUESTS = 2000; //!< Of all API servers in a run: 20 are above its p99.
+constexpr double FAR_FROM_LIMIT = 1.3;   //!< A factor of rates.
 constexpr std::size_t MOST_POINTS = 16;
 
 /// Close to its limit, a cluster keeps up for a while. So once a rate has missed, runs are longer.
@@ -82,11 +83,14 @@ class RateAxis : public SearchAxis
                  (limit->sustained || best->isLong))
         {
             // An overloaded cluster shows about what it can do, unless it has collapsed. Try just
-            // below that, then just above.
+            // below that, then just above. An objective may fail much earlier, where runs are short.
             const double middle = std::sqrt(best->value * limit->value);
-            const double shown = limit->sustained || limit->throughput < best->value
-                                     ? middle
-                                     : std::max(limit->throughput * 0.975, best->value * 1.05);
+            const bool mayFailEarlier =
+                !found.objectives.empty() && limit->throughput > FAR_FROM_LIMIT * best->value;
+            const double shown =
+                limit->sustained || limit->throughput < best->value || mayFailEarlier
+                    ? middle
+                    : std::max(limit->throughput * 0.975, best->value * 1.05);
             rate = shown < limit->value / 1.02 &&
                            (found.curve.size() < MOST_POINTS - 5 || shown > middle)
                        ? shown
