@@ -189,7 +189,7 @@ std::string
 FigurePath::Quantile() const
 {
     const bool latency = file != "summary.json" ||
-                         (keys.size() > 2 && keys.front().find("_ms") != std::string::npos);
+                         (keys.size() > 1 && keys.front().find("_ms") != std::string::npos);
     return latency && !keys.empty() && QuantileShare(keys.back()) ? keys.back() : "";
 }
 

@@ -10,6 +10,7 @@
 #include <iterator>
 #include <map>
 #include <numbers>
+#include <numeric>
 
 namespace etcdlab
 {
@@ -165,6 +166,20 @@ MixedOperations(const WorkloadConfig& config)
                      [&own](const auto& name) { return own.Get<double>(name) > 0; });
     }
     return made;
+}
+
+double
+ShareOfRarestOperation(const WorkloadConfig& config)
+{
+    std::vector<double> weights;
+    for (const auto& name : MixedOperations(config))
+    {
+        weights.push_back(
+            CompleteSettings(EntryOf("workload", "mix"), config.type.settings).Get<double>(name));
+    }
+    return weights.empty()
+               ? 1
+               : std::ranges::min(weights) / std::reduce(weights.begin(), weights.end());
 }
 
 } // namespace etcdlab

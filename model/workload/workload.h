@@ -106,6 +106,9 @@ std::vector<OperationWeight> WeightsOf(const Settings& own,
 /// The operations that a workload of type "mix" makes. Of other types: none.
 std::vector<std::string> MixedOperations(const WorkloadConfig& config);
 
+/// Of all requests. It is 1 without such operations.
+double ShareOfRarestOperation(const WorkloadConfig& config);
+
 /// An operation drawn by weight. @param random uniform in [0, 1); not called for a single operation
 const std::string& DrawOperation(const std::vector<OperationWeight>& weights,
                                  const std::function<double()>& random);

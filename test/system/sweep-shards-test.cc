@@ -155,17 +155,27 @@ TEST_F(ShardedSweep, AStoppingRuleThatIsMetLeavesNothingMissing)
               0);
 }
 
-TEST_F(ShardedSweep, RunsOfAutomaticLengthHaveTenRequestsAboveThePercentile)
+TEST_F(ShardedSweep, RunsOfAutomaticLengthHaveRequestsAboveThePercentile)
 {
-    Write("s.yaml", "default_link: {rtt: 2ms}\nleader: e1");
-    for (const std::string faults : {"[]", "[{at: 1s, type: crash, target: e3}]"})
-    {
+    // Ten above the p99.9 of the writes, which are half of the requests, need 10,000 of them. Their
+    // number varies by 70, the standard deviation of that binomial distribution.
+    Write("s.yaml",
+          "default_link: {rtt: 2ms}\nleader: e1\nworkload: {put: 1, linearizable_range: 1}");
+    const auto plan = [&](const std::string& faults, const std::string& percentile) {
         Write("plan.yaml",
               "scenario: s.yaml\naxes: [list: [faults: " + faults +
-                  "]]\nmetrics: {p: /latency_ms/put/all/p99.9, n: /latency_ms/put/all/count}");
+                  "]]\nmetrics: {p: /latency_of_run_ms/" + percentile +
+                  ", n: /latency_ms/put/all/count}");
+    };
+    for (const std::string faults : {"[]", "[{at: 1s, type: crash, target: e3}]"})
+    {
+        plan(faults, "p99.9");
         const auto swept = nlohmann::json::parse(Run("sweep plan.yaml --set-aside --json").out);
-        EXPECT_GE(swept["points"][0]["metrics"]["n"]["mean"], 10'000) << faults;
+        EXPECT_GE(swept["points"][0]["metrics"]["n"]["mean"], 10'000 - 4 * 70) << faults;
         EXPECT_TRUE(swept["warnings"].empty()) << swept["warnings"];
+        plan(faults, "p99");
+        EXPECT_NE(Run("sweep plan.yaml").err.find("another value of percentile"),
+                  std::string::npos);
     }
     EXPECT_NE(Run("export csv results/plan.db").out.find("--set percentile=99.9%"),
               std::string::npos);

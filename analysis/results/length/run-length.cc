@@ -3,12 +3,12 @@
 
 #include "analysis/results/length/ending-early.h"
 #include "analysis/results/measured-requests.h"
+#include "model/workload/workload.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <map>
-#include <ranges>
 
 namespace etcdlab
 {
@@ -40,18 +40,6 @@ HasFailures(const RunResult& result)
     const auto failed = std::ranges::count_if(
         result.requests, [](const auto& request) { return request.outcome != "ok"; });
     return failed * ONE_IN > std::ssize(result.requests);
-}
-
-/// The measured requests of the operation that has fewest. @param measured not empty
-double
-RequestsOfRarestOperation(const RequestList& measured)
-{
-    std::map<Symbol, double> counts;
-    for (const auto* request : measured)
-    {
-        ++counts[request->operation];
-    }
-    return std::ranges::min(counts | std::views::values);
 }
 
 } // namespace
@@ -126,7 +114,10 @@ HasSteadyLatency(std::span<const SentRequest> requests, Window stretch)
 double
 RequestsForPercentile(const Scenario& scenario)
 {
-    return scenario.percentile.value > 0 ? ABOVE_PERCENTILE / (1 - scenario.percentile.value) : 0;
+    const double percentile = scenario.percentile.value;
+    return percentile > 0
+               ? ABOVE_PERCENTILE / (1 - percentile) / ShareOfRarestOperation(scenario.workload)
+               : 0;
 }
 
 double
@@ -138,7 +129,7 @@ MissingFactor(const Scenario& scenario, const RunResult& soFar)
         return 2;
     }
     const double ofPercentile =
-        RequestsForPercentile(scenario) / RequestsOfRarestOperation(measured);
+        RequestsForPercentile(scenario) / static_cast<double>(measured.size());
     const auto state = AnalyzeWithOverload(scenario, soFar, std::nullopt);
     if (state.throughput == 0 || HasFailures(soFar))
     {

@@ -28,7 +28,7 @@ bool HasKeptSlowingDown(std::span<const SentRequest> requests, Window soFar);
 
 bool HasSteadyLatency(std::span<const SentRequest> requests, Window stretch);
 
-/// The requests that a run measures at least, so that some are above Scenario::percentile.
+/// The requests that a run measures at least, so that some of each operation are above Scenario::percentile.
 double RequestsForPercentile(const Scenario& scenario);
 
 /// How many times as long a measurement must be; at most 1 if it is long enough.

@@ -106,6 +106,17 @@ OtherScenario(const SweepPlan& plan, const std::string& changed = "")
            " has changed";
 }
 
+/// The first key of `settings` in which two plans differ; empty: there is none.
+std::string
+ChangedSetting(const SweepPlan& before, const SweepPlan& now)
+{
+    const auto settingsOf = [](const SweepPlan& plan) {
+        return DecodeJson(plan.design).value("settings", Json::object());
+    };
+    const auto changes = Json::diff(settingsOf(before), settingsOf(now));
+    return changes.empty() ? "" : changes[0]["path"].get<std::string>().substr(1);
+}
+
 Before
 BeforeOf(const Database& database,
          const std::filesystem::path& path,
@@ -271,6 +282,11 @@ Regrow(const Database& database,
             if (!left.empty() && (before.scenario != scenario || !changed.empty()))
             {
                 RefuseToMix(path, OtherScenario(plan, changed), !options.setAside);
+            }
+            if (const auto setting = left.empty() ? "" : ChangedSetting(before.plan, plan);
+                !setting.empty())
+            {
+                RefuseToMix(path, "are from another value of " + setting, !options.setAside);
             }
             if (!left.empty())
             {
