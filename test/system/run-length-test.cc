@@ -338,7 +338,8 @@ TEST_F(LengthOfRun, LetsTheWorstRunOfASweepCount)
             "--fault crash:e2@0s --vary fault=crash:e3@0s,none -n 10 -o s.db");
     ASSERT_EQ(sweep.code, 0) << sweep.err;
     const auto table = Run("export csv s.db").out;
-    EXPECT_NE(table.find(",failed,failed,failed,"), std::string::npos) << table;
+    // The mean, and two percentiles with their numbers of successful requests.
+    EXPECT_NE(table.find(",failed,failed,0,failed,0,"), std::string::npos) << table;
 
     EXPECT_PRED_FORMAT2(testing::IsSubstring,
                         "no end of outage_ms before a repair in 10 of 20 runs",
