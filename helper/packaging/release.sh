@@ -37,7 +37,7 @@ contents=$(dpkg-deb --contents "$work"/*.deb)
 [[ $contents != *etcdlab-client* ]] || refuse "the Debian package contains etcdlab-client, which must not be distributed"
 package -G TGZ
 for kind in wheel image; do
-    package -G External -D "CPACK_EXTERNAL_PACKAGE_SCRIPT=$PWD/helper/package-$kind.cmake"
+    package -G External -D "CPACK_EXTERNAL_PACKAGE_SCRIPT=$PWD/helper/packaging/package-$kind.cmake"
 done
 mv "$work"/*.{deb,tar.gz,whl,oci.tar} "$dist"
 
