@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-only
-set(ETCDLAB_VERSION 0.7.0)
+set(ETCDLAB_VERSION 0.8.0)
 
 # Precompiled: what many files include and takes long to parse (a third of the build's time).
 set(ETCDLAB_STANDARD_HEADERS <algorithm> <chrono> <deque> <filesystem> <functional> <map> <memory> <optional> <set>

@@ -119,7 +119,8 @@ inline constexpr int POLL_MILLISECONDS = 500;
  * @param task called in the child with the task's number, from 0
  * @param done called in the parent with each result, in the order of the tasks; false: stop
  * @param looked called in the parent with the number of ended tasks, whenever a task has ended, a
- *        signal has come or POLL_MILLISECONDS have passed. Returns false to stop; then `done` still gets all results that are there
+ *        signal has come or POLL_MILLISECONDS have passed. Returns false to stop; then `done` still
+ *        gets all results that are there
  * @throws std::system_error if no process can be started
  */
 void RunInProcesses(std::size_t tasks,

@@ -26,7 +26,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: sweep
-          image: localhost/etcdlab:0.7.0
+          image: localhost/etcdlab:0.8.0
           workingDir: /sweep
           command: ["etcdlab", "sweep", "plan.json", "--shard", "auto/16", "--jobs", "2", "--allow-failed"]
           securityContext:

@@ -36,8 +36,7 @@ FiguresPage()
     auto text =
         "# Result keys and columns\n"
         "This page lists every key of `summary.json`, every column of the CSV files and every "
-        "warning. "
-        "`etcdlab schema --results` generates it.\n"
+        "warning. `etcdlab schema --results` generates it.\n"
         "[Results](results.md) explains the files.\n" +
         SectionOfFile("summary.json", SummaryKeys());
     for (const auto& table : ResultTables())
