@@ -36,10 +36,15 @@ string(REGEX REPLACE "[0-9a-f]+ [BDR] ([^\n]+)" "void* \\1;" stub "${stub}")
 file(WRITE ${work}/stub.c "#include <err.h>\n${stub}")
 run(cc -shared -fPIC -s -Wl,-soname,${name} -o ${layer}/usr/lib/${name} stub.c)
 
+# The other programs share etcdlab's copy of GCC's libraries, which need not be Debian's.
+foreach(name libstdc++.so.6 libgcc_s.so.1)
+    file(CREATE_LINK /opt/etcdlab/lib/${name} ${layer}/usr/lib/${name} SYMBOLIC)
+endforeach()
+
 set(ENV{LD_LIBRARY_PATH} ${layer}/usr/lib)
 libraries_of(libraries ${files})
 unset(ENV{LD_LIBRARY_PATH})
-list(FILTER libraries EXCLUDE REGEX "/libgd[.]")
+list(FILTER libraries EXCLUDE REGEX "/lib(gd|stdc[+][+]|gcc_s)[.]")
 run(cp --parents --dereference ${files} ${libraries} ${data} ${layer})
 add_notices("The container image also has these files of Debian, outside /opt/etcdlab. They belong to separate programs."
             ${files} ${libraries} ${data})
