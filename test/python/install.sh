@@ -16,14 +16,9 @@ cd "$work"
 git clone --quiet "$root" checkout
 /usr/bin/python3 -m venv --system-site-packages venv
 unset ETCDLAB
-# No etcdlab is on this PATH, and its dpkg-query reports that CMake is missing. Any attempt to build therefore stops.
+# No etcdlab is on this PATH, and no compiler. Any attempt to build therefore stops.
 mkdir bin
-ln -s /usr/bin/{bash,sh,git,apt-get,getconf,sort,head,mktemp,rm,readlink,uname} bin/
-cat >bin/dpkg-query <<'SCRIPT'
-#!/bin/bash
-[[ ${*: -1} == cmake ]] || echo installed
-SCRIPT
-chmod +x bin/dpkg-query
+ln -s /usr/bin/{bash,sh,git,apt-get,getconf,sort,head,tail,grep,mktemp,rm,readlink,uname} bin/
 bare() { env PATH="$work/bin" "$@"; }
 install=(venv/bin/pip --quiet --no-cache-dir install --no-index --no-build-isolation --no-deps --force-reinstall)
 simulate=(venv/bin/python -c 'import etcdlab; assert etcdlab.run("baseline")["requests"]["ok"] == 300')
@@ -48,8 +43,8 @@ done
 
 # An upgrade needs a build, although the wheel's program can be found.
 for variable in PATH="$work/venv/bin:$work/bin" ETCDLAB="$(echo "$work"/venv/lib/python3*/site-packages/etcdlab_program/bin/etcdlab)"; do
-    if bare "$variable" "${install[@]}" ./checkout 2>log || ! grep -q 'apt-get install --no-install-recommends cmake$' log; then
-        fail "with $variable, pip should stop with the command that installs CMake: $(<log)"
+    if bare "$variable" "${install[@]}" ./checkout 2>log || ! grep -q 'etcdlab needs g++ 16' log; then
+        fail "with $variable, pip should stop and name the compiler: $(<log)"
     fi
 done
 
