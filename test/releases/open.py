@@ -15,7 +15,7 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 REREAD = Path(sys.argv.pop(1)).resolve()
 # The files of a result that etcdlab only writes, or passes on.
-NOT_REREAD = {"api-requests.csv", "etcd-requests.csv", "metrics.om", "targets.json"}
+NOT_REREAD = {"api-requests.csv", "etcd-requests.csv", "metrics.om", "scenario.json.crc32", "targets.json"}
 # Stored values that are meant to be read differently, as "pointer=stored value".
 UPGRADED = re.compile("|".join([
     r".*/cpu/(request=140us|message=80us|apply=18us)",  # The costs of the profile `server` are the model's.
