@@ -74,6 +74,7 @@ done
 inside sh -c 'etcdlab merge results/plan.db results/plan.*-of-16.db'
 etcdlab verify results/plan.db plan.json --runs 36 | grep -F '36 of its 36 runs' || fail "the merged sweep is incomplete or differs"
 etcdlab plot results/plan.db 2>log
+grep -qF '[too-short]' log || fail "\`etcdlab plot\` does not warn that runs of 20 requests are too short"
 ! grep -vE '^etcdlab: warning: [0-9]+ of 36 runs: .* \[(too-short|start-up)]$' log ||
     fail "\`etcdlab plot\` should only warn that runs of 20 requests are too short: $(<log)"
 pdffonts "$volume"/results/*.pdf | grep -q DejaVuSans || fail "the figure does not use its font"
