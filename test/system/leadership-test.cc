@@ -5,6 +5,8 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include <regex>
+
 namespace etcdlab
 {
 namespace
@@ -111,6 +113,19 @@ TEST_F(LeadersAndQuorums, LoseAWriteOnlyIfQuorumsDoNotIntersect)
     EXPECT_EQ(
         Run(swarm + "--seeds 1-200 --first --set quorum.election=2 --set quorum.unsafe=true").code,
         3);
+}
+
+TEST_F(LeadersAndQuorums, ThatAreUnsafeFailInTheSameWayInASwarmAndInItsSavedScenario)
+{
+    const auto swarm = Run("swarm --seeds 1-200 --first --out worlds --set quorum.commit=2 "
+                           "--set quorum.election=2 --set quorum.unsafe=true");
+    ASSERT_EQ(swarm.code, 3) << swarm.err;
+    const std::regex numbers(R"(entry \d+ of term \d+)");
+    std::smatch found;
+    ASSERT_TRUE(std::regex_search(swarm.out, found, numbers)) << swarm.out;
+    const auto run = Run("run worlds/*.json");
+    EXPECT_EQ(run.code, 3);
+    EXPECT_NE(run.err.find(found.str()), std::string::npos) << run.err;
 }
 
 TEST_F(LeadersAndQuorums, LeaveAWitnessForAPreferredMemberThatCanLead)

@@ -42,7 +42,14 @@ OutputFile
 FileOfSeed(const SwarmOptions& options, std::uint64_t seed)
 {
     const auto text = [&options, seed] {
-        return EffectiveScenario(RandomScenario(seed, options.settings));
+        auto scenario = RandomScenario(seed, options.settings);
+        // State what a World does by itself. Otherwise `run` chooses leaders and a transport.
+        scenario.leaderIsElected = scenario.leader.empty();
+        if (scenario.transport == Scenario::AUTO_TRANSPORT)
+        {
+            scenario.transport = "tcp";
+        }
+        return EffectiveScenario(scenario);
     };
     return {std::filesystem::path(options.directory) / fmt::format("swarm-{}.json", seed),
             [text](const auto& file) { return HasContent(file, text()); },
