@@ -17,8 +17,8 @@ fi
 cd "$tree"
 
 [[ -e contrib/etcdlab ]] || ln -s "$root" contrib/etcdlab
-# Newer compilers warn of ns-3's own older code. With applications, its own tests need csma.
-./ns3 configure --build-profile=debug --enable-modules='etcdlab;applications;csma;flow-monitor;point-to-point-layout;wifi' \
+# Newer compilers warn of ns-3's own older code, whose Wi-Fi also lacks an include. With applications, its own tests need csma.
+CXXFLAGS='-include cstdint' ./ns3 configure --build-profile=debug --enable-modules='etcdlab;applications;csma;flow-monitor;point-to-point-layout;wifi' \
     --filter-module-examples-and-tests=etcdlab --enable-tests --enable-examples --disable-werror -G Ninja
 
 # Where a library is missing, the module is skipped, and the rest is configured.
