@@ -119,8 +119,8 @@ IdIn(Text word)
 {
     constexpr int HEXADECIMAL = 16;
     std::uint64_t id = 0;
-    const auto* const end = word.data() + word.size();
-    return std::from_chars(word.data(), end, id, HEXADECIMAL).ptr == end ? id : 0;
+    const auto read = std::from_chars(word.data(), word.data() + word.size(), id, HEXADECIMAL);
+    return read.ptr == word.data() + word.size() ? id : 0;
 }
 
 std::string

@@ -125,7 +125,7 @@ ShortScenario(const Scenario& scenario)
             return text;
         }
     }
-    catch (const InputError&)
+    catch (const InputError&) // NOLINT(bugprone-empty-catch)
     {
         // Some defaults depend on what the difference leaves out.
     }

@@ -281,9 +281,9 @@ std::optional<nlohmann::json>
 YamlNumber(std::string_view text)
 {
     const auto whole = [](std::string_view digits, auto& value, int base) {
-        const auto* end = digits.data() + digits.size();
-        const auto result = std::from_chars(digits.data(), end, value, base);
-        return result.ec == std::errc{} && result.ptr == end;
+        const auto [end, error] =
+            std::from_chars(digits.data(), digits.data() + digits.size(), value, base);
+        return error == std::errc{} && end == digits.data() + digits.size();
     };
     std::uint64_t natural = 0;
     if ((text.starts_with("0x") && whole(text.substr(2), natural, 16)) ||

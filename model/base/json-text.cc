@@ -11,7 +11,7 @@ template <class Json>
 std::string
 Encoded(const Json& value, JsonStyle style)
 {
-    using Handler = typename Json::error_handler_t;
+    using Handler = Json::error_handler_t;
     return value.dump(
         style.indent, ' ', style.ascii, style.dropsBytes ? Handler::ignore : Handler::replace);
 }

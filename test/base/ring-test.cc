@@ -13,7 +13,7 @@ namespace
 
 TEST(Ring, BehavesAsADequeAndReleasesWhatItRemoves)
 {
-    std::mt19937 random(1); // NOLINT(bugprone-random-generator-seed): tests are repeatable
+    std::mt19937 random(1);
     const auto owner = std::make_shared<int>();
     using Item = std::pair<int, std::shared_ptr<int>>;
     Ring<Item> ring;

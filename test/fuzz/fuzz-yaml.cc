@@ -26,7 +26,7 @@ LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
             scenario = ReadScenarioText(text, "fuzz.yaml");
         }
     }
-    catch (const InputError&)
+    catch (const InputError&) // NOLINT(bugprone-empty-catch)
     {
         // This is the right result for invalid input.
     }

@@ -283,7 +283,7 @@ TEST_F(Emulation, DoesNotTakeAFailedEtcdctlForSuccess)
 
 TEST_F(Emulation, LeavesNothingBehindHoweverItIsKilled)
 {
-    std::mt19937 random(1); // NOLINT(bugprone-random-generator-seed): tests are repeatable
+    std::mt19937 random(1);
     for (int i = 0; i < 10; ++i)
     {
         const auto child = fork();

@@ -139,7 +139,7 @@ OverloadedUntilALinkIsUpgraded()
 /// Only during the control run does a watch see a finished result.
 template <class Error>
 std::function<void(const RunSoFar&)>
-EndControlWith(Error error)
+EndControlWith(const Error& error)
 {
     return [error](const RunSoFar& run) {
         if (run.ended == run.total && run.result().facts.outcomes)

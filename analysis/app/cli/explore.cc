@@ -117,8 +117,8 @@ Explore(const ExploreOptions& options)
     const Explorer explorer(start.scenario, true, HasBuiltPage(), start.sites);
     PageServer server(options.listen, options.port);
     const auto address = server.Address();
-    std::cout << "The web app is running at " << address << "\nPress Ctrl-C to stop it."
-              << std::endl;
+    std::cout << "The web app is running at " << address << "\nPress Ctrl-C to stop it.\n"
+              << std::flush;
     if (!options.quiet &&
         (std::getenv("DISPLAY") != nullptr || std::getenv("WAYLAND_DISPLAY") != nullptr))
     {

@@ -62,7 +62,7 @@ FlagWords::FlagWords(std::vector<InputLine>& lines)
         for (const auto word : scan::Split(text, " \t\n=,\"'[]{}\\"))
         {
             auto key = FlagKey(word);
-            const scan::Text gap(previous.data() + previous.size(), word.data());
+            const scan::Text gap(previous.end(), word.begin());
             const bool opensObject = scan::Has(gap, "{") && !previous.ends_with('$');
             previous = word;
             const bool isField = IsField(word, "name") || IsField(word, "value");
@@ -112,7 +112,7 @@ FlagWords::IsAssigned(const FlagWord& flag) const
 scan::Text
 FlagWords::Before(const FlagWord& word) const
 {
-    return {m_text.data(), word.text.data()};
+    return {scan::Text(m_text).begin(), word.text.begin()};
 }
 
 scan::Text

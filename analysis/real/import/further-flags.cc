@@ -81,7 +81,7 @@ nlohmann::json
 ValueOfType(scan::Text text, FlagType type)
 try
 {
-    const std::string word(text);
+    std::string word(text);
     if (word.empty() || word.size() > 12 || word.find_first_of("$:_-<") != word.npos ||
         (type != FlagType::TEXT && !scan::NumberIn(text)))
     {

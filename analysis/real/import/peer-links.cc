@@ -230,8 +230,10 @@ HasTls13(const ScrapedPage& page)
     int patch = 0;
     constexpr int GO_WITH_IT = 13;
     constexpr int ETCD_WITH_IT = 8;
+    // NOLINTBEGIN(bugprone-unchecked-string-to-number-conversion): the counts are checked
     return !(std::sscanf(go.c_str(), "go1.%d", &minor) == 1 && minor < GO_WITH_IT) &&
            !(std::sscanf(release.c_str(), "3.5.%d", &patch) == 1 && patch < ETCD_WITH_IT);
+    // NOLINTEND(bugprone-unchecked-string-to-number-conversion)
 }
 
 /// Of members without pages one only knows how far they are from the others.

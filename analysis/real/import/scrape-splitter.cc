@@ -85,9 +85,9 @@ InstanceInCommand(scan::Text line)
     auto host =
         scan::Until(scan::After(line.substr(0, line.size() - command.size()), "@"), " :]$#");
     const auto words = scan::Split(command);
-    auto word =
+    const auto remote =
         std::ranges::find_if(words, [](auto each) { return each == "ssh" || each == "exec"; });
-    while (word != words.end() && ++word != words.end())
+    for (auto word = std::ranges::next(remote, 1, words.end()); word != words.end(); ++word)
     {
         if (!word->starts_with('-') && word[-1] != "-n" && word[-1] != "-p")
         {

@@ -145,7 +145,7 @@ SweepStore::~SweepStore()
         // Without SQLite's log, one may read the file also where one may not write.
         m_database.Execute("PRAGMA busy_timeout = 0; PRAGMA journal_mode = DELETE");
     }
-    catch (const DatabaseError&)
+    catch (const DatabaseError&) // NOLINT(bugprone-empty-catch)
     {
         // Somebody reads the file: the log stays.
     }

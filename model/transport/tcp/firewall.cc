@@ -45,6 +45,7 @@ Firewall::Of(const ns3::Ptr<ns3::Node>& node)
     const auto tcp = node->GetObject<ns3::TcpL4Protocol>();
     firewall->m_sendIpv4 = tcp->GetDownTarget();
     firewall->m_sendIpv6 = tcp->GetDownTarget6();
+    // NOLINTBEGIN(performance-unnecessary-value-param): the signatures are those of ns-3
     tcp->SetDownTarget(ns3::IpL4Protocol::DownTargetCallback(
         [firewall](auto packet, auto from, auto to, auto protocol, auto route) {
             if (!firewall->m_sendIpv4.IsNull() && !firewall->Blocks<ns3::Ipv4>(to))
@@ -59,6 +60,7 @@ Firewall::Of(const ns3::Ptr<ns3::Node>& node)
                 firewall->m_sendIpv6(packet, from, to, protocol, route);
             }
         }));
+    // NOLINTEND(performance-unnecessary-value-param)
     return *firewall;
 }
 

@@ -57,6 +57,7 @@ TEST_F(HttpGetTest, ImportNamesTheStatusOfARefusal)
     const auto message =
         WhatIsThrown<InputError>([this] { AskPrometheus("http://127.0.0.1:" + m_port, "", 0); });
     EXPECT_TRUE(message.ends_with("found HTTP status 401")) << message;
+    served.wait();
 }
 
 } // namespace
