@@ -49,5 +49,6 @@ set(ETCDLAB_TOO_SLOW_TO_SANITIZE
     *ReferenceFigures.* Figures.TheLinkBetweenTheFollowersChangesNothing Program.FitFindsDelaysAndProxyCost
     SweepProgram.SensitivityFinds* SweepPlans.LeaderOrProxy* Workers.FiveThousand* */Labs.*
     Documentation.WhatIsShownAsFilesWorks Loads.HaveACapacity*
+    Reviews.DoNotCountAFailureAsSurvived* Program.AdviseForTheThesisLinks*
     Fault.GracefulStopCutsOff* Fault.GracefulStopThatDrains* Crash.NothingAcknowledgedIsLostWhenAllMembersDieAtOnce
     Install.SameWork* Install.ACrash* Install.TheFitted* Install.Todays* Slurm.* Installed.*)
