@@ -79,7 +79,9 @@ endif()
 
 set(ETCDLAB_DEFINITIONS ETCDLAB_VERSION="${PROJECT_VERSION}"
     # Quantiles to 16 digits will do; and valgrind, which knows no longer doubles, can run the program.
-    BOOST_MATH_PROMOTE_DOUBLE_POLICY=false)
+    BOOST_MATH_PROMOTE_DOUBLE_POLICY=false
+    # With -O0, a pragma of fmt 11 leaves __OPTIMIZE__ defined, and GCC then rejects the SSE code of Boost 1.92.
+    BOOST_UUID_NO_SIMD)
 
 if(EMSCRIPTEN)
     include(analysis/app/server/web-engine.cmake)

@@ -2,8 +2,6 @@
 // Checksums in the files that etcdlab writes.
 #pragma once
 
-// With -O0, a pragma of fmt 11 leaves __OPTIMIZE__ defined, and GCC then rejects the SSE code of Boost 1.92.
-#define BOOST_UUID_NO_SIMD
 #include <boost/uuid/name_generator_sha1.hpp>
 #include <boost/uuid/uuid_io.hpp>
 
