@@ -305,11 +305,9 @@ YamlNumber(std::string_view text)
     {
         return std::nullopt;
     }
-    double real = 0;
-    const auto result = FromChars(text.data(), text.data() + text.size(), real);
-    if (result.ec == std::errc{} && result.ptr == text.data() + text.size())
+    if (const auto real = NumberFromText<double>(text))
     {
-        return real;
+        return *real;
     }
     return std::nullopt;
 }

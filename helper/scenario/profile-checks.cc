@@ -3,11 +3,11 @@
 
 #include "helper/scenario/read-profile.h"
 #include "model/base/contains.h"
+#include "model/base/from-chars.h"
 #include "model/kubernetes/api/resource-type.h"
 
 #include <boost/algorithm/string/join.hpp>
 
-#include <charconv>
 #include <set>
 #include <tuple>
 
@@ -144,10 +144,7 @@ class ProfileChecker
         for (std::size_t i = 0; i < pod.hostPorts.size(); ++i)
         {
             const auto& text = pod.hostPorts[i];
-            unsigned port = 0;
-            const auto read = std::from_chars(text.data(), text.data() + text.size(), port);
-            if (read.ec != std::errc() || read.ptr != text.data() + text.size() || port < 1 ||
-                port > 65535)
+            if (NumberFromText<std::uint16_t>(text).value_or(0) == 0)
             {
                 Fail(at + "/host_ports/" + std::to_string(i),
                      Mismatch("a port from \"1\" to \"65535\"", Quoted(text)));

@@ -8,6 +8,8 @@
 #else
 #include <charconv>
 #endif
+#include <optional>
+#include <string_view>
 
 namespace etcdlab
 {
@@ -27,6 +29,17 @@ FromChars(const char* first, const char* last, Number& value)
 #else
     return std::from_chars(first, last, value);
 #endif
+}
+
+/// Nothing if the text has more than a number, or if the number does not fit the type.
+template <class Number>
+std::optional<Number>
+NumberFromText(std::string_view text)
+{
+    Number value{};
+    const auto* const last = text.data() + text.size();
+    const auto [end, error] = FromChars(text.data(), last, value);
+    return error == std::errc() && end == last ? std::optional(value) : std::nullopt;
 }
 
 } // namespace etcdlab

@@ -56,12 +56,12 @@ struct Text
     template <class Number>
     static void ReadNumber(std::string_view text, Number& value)
     {
-        const auto* last = text.data() + text.size();
-        const auto [end, error] = FromChars(text.data(), last, value);
-        if (error != std::errc() || end != last)
+        const auto number = NumberFromText<Number>(text);
+        if (!number)
         {
             throw std::invalid_argument("expected a number, found \"" + std::string(text) + "\"");
         }
+        value = *number;
     }
 
     static void Read(std::string_view text, std::string& value)

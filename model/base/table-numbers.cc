@@ -17,11 +17,8 @@ std::optional<double>
 DecimalOfCell(std::string cell)
 {
     std::replace(cell.begin(), cell.end(), ',', '.');
-    double value = 0;
-    const char* end = cell.data() + cell.size();
-    const auto read = FromChars(cell.data(), end, value);
-    return read.ec == std::errc() && read.ptr == end && std::isfinite(value) ? std::optional(value)
-                                                                             : std::nullopt;
+    const auto value = NumberFromText<double>(cell);
+    return value && std::isfinite(*value) ? value : std::nullopt;
 }
 
 } // namespace

@@ -23,10 +23,12 @@ SyncTimes::SyncTimes(std::string_view text)
         text.remove_prefix(std::min(comma + 1, text.size()));
         item.remove_prefix(std::min(item.find_first_not_of(' '), item.size()));
         const auto blank = item.find(' ');
-        double percent = 0;
-        if (!item.starts_with('p') || blank == std::string_view::npos ||
-            FromChars(item.data() + 1, item.data() + blank, percent).ptr != item.data() + blank ||
-            !(percent > 0 && percent < 100))
+        if (!item.starts_with('p') || blank == std::string_view::npos)
+        {
+            refuse();
+        }
+        const double percent = NumberFromText<double>(item.substr(1, blank - 1)).value_or(0);
+        if (!(percent > 0 && percent < 100))
         {
             refuse();
         }

@@ -8,11 +8,11 @@
 #include "analysis/results/result-key.h"
 #include "model/base/csv-rows.h"
 #include "model/base/file.h"
+#include "model/base/from-chars.h"
 #include "model/base/symbol.h"
 #include "model/base/table-numbers.h"
 #include "model/base/table.h"
 
-#include <charconv>
 #include <cmath>
 #include <limits>
 #include <type_traits>
@@ -141,10 +141,8 @@ struct ColumnReader
     T Count(const ResultKey& key, T most, const char* expected)
     {
         const auto& cell = row.At(place++);
-        std::uint64_t value = 0;
-        const char* end = cell.data() + cell.size();
-        const auto read = std::from_chars(cell.data(), end, value); // exact beyond 2^53, too
-        if (read.ec != std::errc() || read.ptr != end)
+        auto value = NumberFromText<std::uint64_t>(cell); // exact beyond 2^53, too
+        if (!value)
         {
             const auto whole = WholeNumberOfCell(cell).value_or(-1);
             if (whole < 0)
@@ -153,11 +151,11 @@ struct ColumnReader
             }
             value = static_cast<std::uint64_t>(whole);
         }
-        if (std::cmp_greater(value, most))
+        if (std::cmp_greater(*value, most))
         {
             Fail(key, expected, cell);
         }
-        return static_cast<T>(value);
+        return static_cast<T>(*value);
     }
 
     [[noreturn]] void Fail(const ResultKey& key,

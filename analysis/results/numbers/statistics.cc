@@ -68,15 +68,13 @@ MakeStatisticsWithFailures(std::vector<Duration> samples,
 std::optional<double>
 QuantileShare(std::string_view name)
 {
-    double percent = 0;
-    const auto* const end = name.data() + name.size();
     if (!name.starts_with('p') || name.size() < 2 || name[1] < '0' || name[1] > '9' ||
-        name.find_first_of("eE") != name.npos ||
-        FromChars(name.data() + 1, end, percent).ptr != end || percent > 100)
+        name.find_first_of("eE") != name.npos)
     {
         return {};
     }
-    return percent / 100;
+    const auto percent = NumberFromText<double>(name.substr(1));
+    return percent && *percent <= 100 ? std::optional(*percent / 100) : std::nullopt;
 }
 
 namespace

@@ -141,9 +141,8 @@ ReadWithin(const PlanReader& reader, LabMark& mark)
     if (text.ends_with('%'))
     {
         text.pop_back();
-        const auto [end, error] = FromChars(text.data(), text.data() + text.size(), mark.within);
-        mark.within =
-            error == std::errc() && end == text.data() + text.size() ? mark.within / 100 : -1;
+        const auto percent = NumberFromText<double>(text);
+        mark.within = percent ? *percent / 100 : -1;
     }
     else
     {

@@ -92,10 +92,8 @@ NumberInAnswer(const std::string& key, const std::string& typed, double right)
     {
         text.erase(text.size() - unit.size());
     }
-    text = output::WithDecimalPoint(text);
-    double number = 0;
-    const auto [end, error] = FromChars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc() || end != text.data() + text.size() || !std::isfinite(number))
+    double number = NumberFromText<double>(output::WithDecimalPoint(text)).value_or(NAN);
+    if (!std::isfinite(number))
     {
         return {typed,
                 Quoted(typed) + " is not a number" +

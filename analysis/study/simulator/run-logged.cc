@@ -4,11 +4,11 @@
 #include "analysis/output/text.h"
 #include "helper/message-names.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/from-chars.h"
 #include "model/etcd/kv-messages.h"
 #include "model/etcd/peers/peer-stream-writer.h"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <optional>
 #include <tuple>
@@ -294,9 +294,7 @@ RunLogged(const Scenario& scenario, const std::function<void(const RunSoFar&)>& 
 std::string
 CheckRequest(const std::string& text)
 {
-    std::uint64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    const bool isNumber = error == std::errc() && end == text.data() + text.size() && number > 0;
+    const bool isNumber = NumberFromText<std::uint64_t>(text).value_or(0) > 0;
     return isNumber || text == "first" || text == "slowest"
                ? ""
                : "expected first, slowest or a request number, found \"" + text + "\"";

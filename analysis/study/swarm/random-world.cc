@@ -4,10 +4,10 @@
 #include "helper/ideal-member.h"
 #include "helper/scenario/layers.h"
 #include "helper/scenario/read-scenario.h"
+#include "model/base/from-chars.h"
 #include "model/fault/random-faults.h"
 
 #include <algorithm>
-#include <charconv>
 #include <random>
 
 namespace etcdlab::study
@@ -376,16 +376,14 @@ class WorldMaker
 std::uint64_t
 ParseSeed(std::string_view text, std::string_view all)
 {
-    std::uint64_t seed = 0;
-    const auto* end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data(), end, seed);
-    if (error != std::errc() || stop != end || text.empty())
+    const auto seed = NumberFromText<std::uint64_t>(text);
+    if (!seed)
     {
         throw std::invalid_argument(
             "expected a seed or a range of seeds, such as 17 or 1-500, found \"" +
             std::string(all) + "\"");
     }
-    return seed;
+    return *seed;
 }
 
 } // namespace

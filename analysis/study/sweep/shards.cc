@@ -4,8 +4,8 @@
 #include "analysis/output/quoting.h"
 #include "analysis/output/text.h"
 #include "helper/scenario/document.h"
+#include "model/base/from-chars.h"
 
-#include <charconv>
 #include <optional>
 #include <stdexcept>
 
@@ -18,11 +18,8 @@ namespace
 std::optional<std::uint64_t>
 Whole(std::string_view text)
 {
-    std::uint64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    const bool good =
-        error == std::errc() && end == text.data() + text.size() && number <= 1'000'000;
-    return good ? std::optional(number) : std::nullopt;
+    const auto number = NumberFromText<std::uint64_t>(text);
+    return number && *number <= 1'000'000 ? number : std::nullopt;
 }
 
 /// The environment variables with which a system numbers its processes.

@@ -22,6 +22,8 @@ TEST(Retention, IsATimeOrANumberOfRevisions)
     EXPECT_TRUE(Retention("revision", "0").IsNone());
     EXPECT_THROW(Retention("revision", "1h"), std::invalid_argument);
     EXPECT_THROW(Retention("periodic", "25000"), std::invalid_argument) << "revisions were meant";
+    EXPECT_THROW(Retention("revision", "18446744073709551616"), std::invalid_argument) << "2^64";
+    EXPECT_THROW(Retention("periodic", "18446744073709551616"), std::invalid_argument);
 }
 
 } // namespace
