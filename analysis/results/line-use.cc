@@ -19,8 +19,6 @@ namespace
 constexpr double EXPLAINED_SHARE = 0.2;
 /// A shorter wait is not worth a sentence, even on a LAN.
 constexpr double NOTICEABLE_WAIT_MS = 1;
-/// A line that the cluster keeps busier holds requests back in the senders, whatever its queue does.
-constexpr double SATURATED_LINE = 0.85;
 /// In a short interval, a line is only saturated if it has hardly any gap.
 constexpr double SATURATED_INTERVAL = 0.95;
 /// Every node has a default interface, so results list only those that are at least so busy.
@@ -292,10 +290,11 @@ CongestedLine(const RunResult& result)
         const Duration sendingPerRequest(std::llround(8e9 * static_cast<double>(load.bytes) /
                                                       static_cast<double>(line.bitsPerSecond) /
                                                       count));
+        // A saturated line holds requests back in the senders, whatever its queue does.
         const double share = std::max({shareOf(load.meanWait, mean),
                                        shareOf(sendingPerRequest, 2 * mean),
                                        hasPeak ? shareOf(load.longestWait, 2 * (peak - mean)) : 0,
-                                       load.utilization > SATURATED_LINE || loses
+                                       load.utilization > SATURATED || loses
                                            ? std::max(line.all.utilization, 2 * EXPLAINED_SHARE)
                                            : 0});
         if (share > most)

@@ -155,6 +155,9 @@ struct Intervals
     bool operator==(const Intervals&) const = default;
 };
 
+/// A resource that is busier is saturated. This is our own convention.
+inline constexpr double SATURATED = 0.85;
+
 /// How busy a part of the cluster was.
 struct Utilization
 {

@@ -83,9 +83,8 @@ std::string
 CongestionSentence(const LineUse& line)
 {
     // The mean over the run hides a line that was full for only a part of it.
-    constexpr double MOSTLY_BUSY = 0.85;
     const bool partly =
-        line.all.utilization < MOSTLY_BUSY && line.saturated >= std::chrono::seconds(1);
+        line.all.utilization < SATURATED && line.saturated >= std::chrono::seconds(1);
     const auto load = line.OfRequests();
     const auto drops = output::Grouped(std::to_string(load.dropped));
     return fmt::format(

@@ -20,9 +20,6 @@ inline constexpr const char* APPLY_LOOP = "apply";
 inline constexpr const char* API_SERVER_CPU = "api-server-cpu";
 inline constexpr const char* PRIORITY_LEVEL = "priority-level";
 
-/// A resource that is busier is saturated. This is our own convention.
-inline constexpr double SATURATED = 0.85;
-
 struct Overload
 {
     double throughput = 0;                      //!< Per second, while requests arrived.

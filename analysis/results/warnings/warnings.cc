@@ -204,12 +204,11 @@ AddLineWarnings(const Scenario& scenario, const RunResult& result, std::vector<W
             std::ranges::find_if(facts.lines, [&](const auto& line) { return holds(line.second); });
         return found == facts.lines.end() ? nullptr : &found->second;
     };
-    constexpr double NEARLY_FULL = 0.85;
     const auto* full = anyLine([&facts](const LineUse& line) {
         // Only its own node's traffic fills an interface, and both transports agree on that.
         return line.all.dropped > 0 ||
                (!line.isDefaultInterface &&
-                (line.all.utilization > NEARLY_FULL || line.Name() == facts.congestedLine));
+                (line.all.utilization > SATURATED || line.Name() == facts.congestedLine));
     });
     if ((full != nullptr || !result.overflowedLink.empty()) && scenario.transport == "message")
     {
