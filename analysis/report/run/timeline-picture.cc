@@ -41,7 +41,7 @@ struct TimelineRow
     std::string title;              //!< Where there is room: "A leader can commit".
     Timeline periods;               //!< Only the kinds up to KUBELETS have reasons.
     std::string totals;             //!< "except for 45 s"
-    Duration end = Duration::max(); //!< Requests end with the load.
+    Duration end = Duration::max(); //!< Requests end with their measurement.
     std::string node = {};          //!< Of an API server.
 };
 

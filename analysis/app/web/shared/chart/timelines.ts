@@ -43,7 +43,7 @@ const barOf = (row: TimelineRow, { until, leaders }: Timeline, x: Scale, y: numb
   const periods = row.periods.flatMap((period) => periodOf(period, row, x, y));
   if (row.kind === "requests") {
     const ground = svg("path", { class: "ground", d: `M${x(0)} ${y + LINE}H${x(row.until)}` });
-    const after = fits("no load", { from: row.until, to: until }, x) ? "no load" : "";
+    const after = fits("not measured", { from: row.until, to: until }, x) ? "not measured" : "";
     return [ground, label(x(row.until) + 5, y + LINE / 2, after), ...periods];
   }
   const names = (row.kind === "commit" ? leaders : [])

@@ -18,7 +18,7 @@ export interface TimelineRow {
   label: string; // "API server e1"
   title: string;
   node?: string; // of an API server
-  until: number; // Requests end with the load.
+  until: number; // Requests end with their measurement.
   totals: string;
   periods: Period[];
 }
