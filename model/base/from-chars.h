@@ -37,9 +37,9 @@ std::optional<Number>
 NumberFromText(std::string_view text)
 {
     Number value{};
-    const auto* const last = text.data() + text.size();
-    const auto [end, error] = FromChars(text.data(), last, value);
-    return error == std::errc() && end == last ? std::optional(value) : std::nullopt;
+    const auto [end, error] = FromChars(text.data(), text.data() + text.size(), value);
+    const bool isWhole = error == std::errc() && end == text.data() + text.size();
+    return isWhole ? std::optional(value) : std::nullopt;
 }
 
 } // namespace etcdlab
