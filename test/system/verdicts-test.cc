@@ -203,6 +203,22 @@ TEST_F(Verdicts, AreTheSameInCompareSweepAndPlot)
     EXPECT_TRUE(Says(Contents(m_directory / "results/read-heavy.gp"), "p50 read latency"));
 }
 
+// With two seeds, a difference can be clear as one test, and unresolved as one of several.
+TEST_F(Verdicts, AreTheSameInCompareAndAtEachPointOfASweep)
+{
+    Write("even.yaml", "{topology: {members: 3}, default_link: {rtt: 1ms}}");
+    const std::string arguments = "even.yaml --vary topology.members=3,5 -n 2 ";
+    int worse = 0;
+    for (const std::string rtt : {"4ms", "20ms"})
+    {
+        const auto verdict = Compared(arguments + "--set default_link.rtt=" + rtt)["verdicts"][0];
+        worse += verdict["metrics"]["write_mean_ms"]["outcome"] == "worse" ? 1 : 0;
+    }
+    const auto sweep = Run("sweep --json " + arguments +
+                           "--vary default_link.rtt=4ms,20ms --compare topology.members");
+    EXPECT_EQ(nlohmann::json::parse(sweep.out)["comparison"]["variants"][0]["worse"], worse);
+}
+
 // The proxy saves 10.7 ms for a write and costs 29.3 ms for a read, so it pays up to 0.36 reads per write.
 TEST_F(Verdicts, OfASweepNameTheBreakEvenPoint)
 {

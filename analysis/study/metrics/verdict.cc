@@ -231,7 +231,7 @@ VerdictIn(const Runs& baseline, const Runs& variant, const std::vector<const Met
     });
     const double confidence =
         1 - (1 - CONFIDENCE_LEVEL) / std::max(1.0, static_cast<double>(tests));
-    Verdict verdict;
+    Verdict verdict{.confidence = confidence};
     for (const auto* metric : metrics)
     {
         verdict.contrasts.push_back(ContrastOf(baseline, variant, *metric, confidence));

@@ -64,6 +64,7 @@ struct Verdict
 
     Kind kind = NO_DIFFERENCE;
     std::vector<Contrast> contrasts = {}; //!< In the order of the table.
+    double confidence = CONFIDENCE_LEVEL; //!< Of each contrast.
 
     /// nullptr if no metric has this outcome.
     const Contrast* First(Contrast::Outcome outcome) const;

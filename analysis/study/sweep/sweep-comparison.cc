@@ -274,13 +274,19 @@ CompareSweep(const ReportedSweep& sweep,
         {
             continue;
         }
-        const auto verdict = VerdictOf(both[0].runs, both[1].runs).kind;
+        const auto verdict = VerdictOf(both[0].runs, both[1].runs);
         for (const auto& [each, metric] : metrics)
         {
             auto pair = CompareRunsOfPair({variant, baseline}, both, metric);
-            pair.isTradeOff = verdict == Verdict::TRADE_OFF ||
-                              (verdict == Verdict::BETTER && pair.outcome == Contrast::WORSE) ||
-                              (verdict == Verdict::WORSE && pair.outcome == Contrast::BETTER);
+            if (!column) // then the metric is one of several tests, as in `compare`
+            {
+                pair.outcome =
+                    ContrastOf(both[0].runs, both[1].runs, metric, verdict.confidence).outcome;
+            }
+            pair.isTradeOff =
+                verdict.kind == Verdict::TRADE_OFF ||
+                (verdict.kind == Verdict::BETTER && pair.outcome == Contrast::WORSE) ||
+                (verdict.kind == Verdict::WORSE && pair.outcome == Contrast::BETTER);
             byColumn[each].push_back(pair);
         }
     }
