@@ -79,6 +79,14 @@ TEST(OrdinaryMachines, LevelOffWithCompactions)
     EXPECT_TRUE(full.summary.failures.contains("etcdserver: mvcc: database space exceeded"));
 }
 
+TEST(OrdinaryMachines, RunWithTheShortestRetention)
+{
+    const auto run = RunOf(R"({
+        "default_link": { "rtt": "0.2ms" }, "leader": "e1",
+        "member": { "auto_compaction_retention": "1ns" }, "workload": { "count": 20 } })");
+    EXPECT_EQ(run.summary.failed, 0U);
+}
+
 /// The way out of the alarm: compact, defragment each member, disarm.
 TEST(OrdinaryMachines, ComeBackFromAFullStore)
 {

@@ -18,13 +18,15 @@ using namespace std::chrono_literals;
 // v3compactor/revision.go: revInterval; periodic.go: getCompactInterval, getRetryInterval
 constexpr Duration REVISION_INTERVAL = 5min;
 constexpr Duration LONGEST_INTERVAL = 1h;
-constexpr int LOOKS = 10; //!< in each interval
+constexpr Duration SHORTEST_LOOK = 1ms; //!< about the resolution of Go's timers
+constexpr int LOOKS = 10;               //!< in each interval
 
 Duration
 Interval(const Retention& retention)
 {
-    return retention.revisions > 0 ? REVISION_INTERVAL
-                                   : std::min(retention.time, LONGEST_INTERVAL) / LOOKS;
+    return retention.revisions > 0
+               ? REVISION_INTERVAL
+               : std::max(std::min(retention.time, LONGEST_INTERVAL) / LOOKS, SHORTEST_LOOK);
 }
 
 } // namespace
