@@ -285,6 +285,15 @@ TEST_F(SoundProgram, CapacityDoesNotDependOnTheQuota)
     EXPECT_NEAR(json["capacity_per_s"].get<double>(), 105, 5);
 }
 
+TEST_F(SoundProgram, CapacityBlamesFsyncsThatRunBackToBack)
+{
+    // An fsync takes about 10 ms, so at some hundred writes per second the disk never rests.
+    const auto json = nlohmann::json::parse(
+        Run("capacity lan --json --set member.disk=hdd --set leader=e1 --p99 95ms").out);
+    EXPECT_EQ(json.at("bottleneck").at("resource"), "disk");
+    EXPECT_GT(json.at("bottleneck").at("utilization"), 0.9);
+}
+
 TEST_F(SoundProgram, CapacityBlamesNoResourceForATimeoutBelowTheLatency)
 {
     // A write takes an RTT at any rate.

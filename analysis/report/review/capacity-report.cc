@@ -165,7 +165,7 @@ BeyondSentence(const study::Capacity& capacity)
            (HasBottleneck(capacity) ? " The closest limit is then " + bottleneck() + "."
             : capacity.axis == study::Capacity::SETTING
                 ? ""
-                : " Even then, no CPU, disk or link is close to saturation.");
+                : " Even then, no CPU, link or disk bandwidth is close to saturation.");
 }
 
 Headline

@@ -151,6 +151,11 @@ TrialOf(const Scenario& scenario,
     {
         trial.checks.push_back(CheckObjective(objective, side, readings, repeater));
     }
+    // Fsyncs that run back to back keep up with the load, but every request waits for them.
+    if (const auto& fsyncs = runs.front().fsyncBound; fsyncs && trial.sustained && !trial.Passes())
+    {
+        trial.busiest = std::ranges::max(trial.busiest, *fsyncs, {}, &Utilization::share);
+    }
     return trial;
 }
 
