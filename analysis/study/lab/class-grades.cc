@@ -231,7 +231,7 @@ AssumedOfClass(const Download& download, const Lab& lab, bool byName)
     {
         assumed.push_back(
             fmt::format("{} of {} submissions are credited to the student whom they name, because "
-                        "their submitter is not in the roster (--names).",
+                        "their path identifies no submitter in the roster (--names).",
                         count,
                         all.size()));
     }

@@ -200,7 +200,7 @@ ReadDownload(const fs::path& directory, const Lab& lab, Roster roster)
         if (!MatchToStudent(upload, download.roster, index, hasIds))
         {
             download.notGraded[upload.path] =
-                "neither its path nor its content names a student of the class";
+                "neither its path nor its content identifies one student of the class";
         }
     }
     std::ranges::stable_sort(download.uploads, std::greater(), PrecedenceOf);
