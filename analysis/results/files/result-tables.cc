@@ -29,7 +29,7 @@ constexpr auto REQUESTS_CSV = [](auto& v, auto& r) {
     v.Field({"request_bytes", "bytes", "protobuf size of the request"}, r.requestBytes);
     v.Field({"response_bytes", "bytes", "protobuf size of the response; 0 if there was none"},
             r.responseBytes);
-    v.Field({"outcome", "", "`ok` or the error"}, r.outcome);
+    v.Field({"outcome", "", "`ok`, the error, or `never completed`"}, r.outcome);
     v.Field({"warmup", "", "1 for a warm-up request, 0 for a measured request"}, r.warmup);
 };
 
