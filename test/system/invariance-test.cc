@@ -59,7 +59,7 @@ TEST_F(Invariance, ARunCoversEveryLeaderInAnyOrder)
               "same");
     EXPECT_EQ(Json("compare results/cities results/cities-reordered")["seeds"].size(), 5U);
     EXPECT_TRUE(Run("explain cities.yaml")
-                    .out.starts_with("Mean put latency is 75 ms: 46 ms if lon leads"));
+                    .out.starts_with("Mean write latency is 75 ms: 46 ms if lon leads"));
 }
 
 // Only with nyc as the leader does the cut link between the others do no harm.

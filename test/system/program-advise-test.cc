@@ -92,7 +92,7 @@ TEST_F(Program, AdviseChoosesAmongAllRegionsOfACloud)
             "--set workload.count=30" +
             IDEAL_MACHINES);
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(run.out.find("The best variant is r18, r40, r48: mean put latency is 9.7 ms"), 0U)
+    EXPECT_EQ(run.out.find("The best variant is r18, r40, r48: mean write latency is 9.7 ms"), 0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, "Simulated: 1 of 20825 variants")) << run.out;
 }
@@ -107,7 +107,7 @@ TEST_F(Program, AdviseSaysWhichRegionsCannotBeCompared)
             IDEAL_MACHINES);
     ASSERT_EQ(run.code, 0) << run.err;
     EXPECT_EQ(run.out.find("The best variant is Switzerland North, Switzerland West, Italy North: "
-                           "mean put latency is 14.6 ms"),
+                           "mean write latency is 14.6 ms"),
               0U)
         << run.out;
     EXPECT_TRUE(Has(
@@ -125,9 +125,10 @@ TEST_F(Program, AdviseAnswersByFormulaAndSimulatesTheBestThree)
 {
     const auto run = Run("advise regions --details --set workload.count=30" + IDEAL_MACHINES);
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(run.out.find("The best variant is frankfurt, amsterdam, london: mean put latency is "
-                           "12.3 ms, and writes continue when any one site is lost.\n"),
-              0U)
+    EXPECT_EQ(
+        run.out.find("The best variant is frankfurt, amsterdam, london: mean write latency is "
+                     "12.3 ms, and writes continue when any one site is lost.\n"),
+        0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, " 9.4")) << run.out;
     EXPECT_TRUE(Has(run.out, "Simulated: 3 of 10 variants")) << run.out;
@@ -200,10 +201,11 @@ TEST_F(Program, AdviseTellsWitnessesFromMasters)
                                IDEAL_MACHINES;
     const auto run = Run(advise);
     ASSERT_EQ(run.code, 0) << run.err;
-    EXPECT_EQ(run.out.find("The best variant is dc1, dc2, witness: mean put latency is 3.0 ms with "
-                           "the leader at dc1 or dc2 (2 of 3 elections) or 81.0 ms with the leader "
-                           "at witness (1 of 3), and writes continue"),
-              0U)
+    EXPECT_EQ(
+        run.out.find("The best variant is dc1, dc2, witness: mean write latency is 3.0 ms with "
+                     "the leader at dc1 or dc2 (2 of 3 elections) or 81.0 ms with the leader "
+                     "at witness (1 of 3), and writes continue"),
+        0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, "move-leader saves up to 78.0 ms")) << run.out;
     EXPECT_TRUE(Has(run.out, "42.01 with leader dc2, 84.02 with witness")) << run.out;
@@ -219,7 +221,7 @@ TEST_F(Program, AdviseForTheThesisLinksNamesWhoShouldLead)
     ASSERT_EQ(run.code, 0) << run.err;
     // The API server is 50 ms from e2, and e2's quorum 160 ms away: the README's 210 ms.
     EXPECT_EQ(run.out.find(
-                  "The best variant is leader=e2, $route=leader proxy: mean put latency is 210."),
+                  "The best variant is leader=e2, $route=leader proxy: mean write latency is 210."),
               0U)
         << run.out;
     EXPECT_TRUE(Has(run.out, "Simulated: 3 of 6 variants")) << run.out;

@@ -4,6 +4,7 @@
 
 #include "analysis/app/cli/commands.h"
 #include "analysis/report/leader-words.h"
+#include "analysis/study/metrics/metric-table.h"
 #include "helper/scenario/document.h"
 #include "helper/scenario/round-trips.h"
 
@@ -79,10 +80,9 @@ ExplainScenario(const ExplainOptions& options)
     }
     if (byLeader.size() > 1)
     {
-        Print(
-            {.headline = {report::LeadersSentence(
-                              "mean " + OperationsMade(scenario).front() + " latency is", byLeader),
-                          "The sums are those with " + form.leader + " as the leader."}});
+        const auto noun = study::NounOfOperation(OperationsMade(scenario).front());
+        Print({.headline = {report::LeadersSentence("mean " + noun + " latency is", byLeader),
+                            "The sums are those with " + form.leader + " as the leader."}});
         std::cout << "\n";
     }
     PrintSums(Explain(scenario, form, options.all));

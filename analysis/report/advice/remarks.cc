@@ -4,6 +4,7 @@
 #include "analysis/output/text.h"
 #include "analysis/report/advice/verdicts.h"
 #include "analysis/report/warning-words.h"
+#include "analysis/study/metrics/metric-table.h"
 #include "model/base/precondition.h"
 #include "model/raft/quorum-rule.h"
 
@@ -310,7 +311,7 @@ AdviceAnswer(const study::Choice& best, const study::AdviceQuestion& question)
                        question.with.empty() ? "The best variant is "
                                              : "With " + question.with + ", the best variant is ",
                        best.name,
-                       question.operation,
+                       study::NounOfOperation(question.operation),
                        LatencyByLeader(best),
                        Survival(best, question.unit));
 }

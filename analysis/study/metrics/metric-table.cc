@@ -425,14 +425,20 @@ MetricNamed(const std::string& name, bool ofAnyProgram)
     throw InputError(Unknown("metric", name, MetricTableNames()));
 }
 
-MetricInfo
-MetricAtPath(const std::string& path, const std::string& name)
+std::string
+NounOfOperation(const std::string& operation)
 {
     static const std::map<std::string, std::string> NOUNS = {
         {"put", "write"},
         {"Txn-update", "update"},
         {"linearizable_range", "read"},
         {"serializable_range", "serializable read"}};
+    return NOUNS.contains(operation) ? NOUNS.at(operation) : operation + " request";
+}
+
+MetricInfo
+MetricAtPath(const std::string& path, const std::string& name)
+{
     static const std::map<std::string, MetricGroups> GROUPS = {
         {"latency_ms", metric_group::OVERALL_LATENCY},
         {"latency_with_timeouts_ms", metric_group::PHASE_LATENCY},
@@ -463,8 +469,7 @@ MetricAtPath(const std::string& path, const std::string& name)
     else if (keys.size() == 4 && keys[0] == "latency_ms" && keys[2] == ALL_MEMBERS &&
              keys[3] != "count")
     {
-        metric = LatencyAt(
-            path, NOUNS.contains(keys[1]) ? NOUNS.at(keys[1]) : keys[1] + " request", keys[3]);
+        metric = LatencyAt(path, NounOfOperation(keys[1]), keys[3]);
     }
     metric.name = name;
     return metric;

@@ -92,6 +92,9 @@ MetricInfo WithPhase(MetricInfo metric);
 /// @param ofAnyProgram for saved results, which may have metrics that only a user's program registers
 MetricInfo MetricNamed(const std::string& name, bool ofAnyProgram = false);
 
+/// "write" for "put"
+std::string NounOfOperation(const std::string& operation);
+
 /// What is known of any path. If the table lacks it, less is better.
 /// @param name that of its column
 MetricInfo MetricAtPath(const std::string& path, const std::string& name);

@@ -100,9 +100,10 @@ TEST(Advice, SurvivalCountsBeforeLatency)
     EXPECT_EQ(choices[0].name, "safe");
     EXPECT_EQ(choices[2].name, "broken");
     const auto text = Printed(report::ChoicesDocument(choices, {.replications = 2}, 3));
-    EXPECT_EQ(FirstLine(text),
-              "The best variant is safe: mean put latency is 11.0 ms, and writes continue when any "
-              "one site is lost.");
+    EXPECT_EQ(
+        FirstLine(text),
+        "The best variant is safe: mean write latency is 11.0 ms, and writes continue when any "
+        "one site is lost.");
     EXPECT_EQ(text.find("As good"), std::string::npos) << "less survives with fast: no tie";
     EXPECT_NE(text.find("Not evaluated: broken: no put succeeded\n"), std::string::npos);
 }
@@ -112,7 +113,7 @@ TEST(Advice, TwoSitesAreToldWhatAThirdWouldChange)
     const auto text = Printed(report::ChoicesDocument(
         {MakeChoice("a x2, b", {9, 9}, "2 of 3 members")}, {.sites = 2, .replications = 2}, 1));
     EXPECT_EQ(FirstLine(text),
-              "The best variant is a x2, b: mean put latency is 9.0 ms, and writes stop if a is "
+              "The best variant is a x2, b: mean write latency is 9.0 ms, and writes stop if a is "
               "lost, because it has 2 of "
               "3 members.");
     EXPECT_NE(text.find("A third site fixes that"), std::string::npos) << text;
@@ -161,11 +162,12 @@ TEST(Advice, SaysHowLongWithWhomIfAMeanSaysNothing)
 {
     auto choice = MakeChoice("dc1, dc2, w", {3});
     choice.leaders = {{"dc1", 3}, {"w", 81}, {"dc2", 3.5}};
-    EXPECT_EQ(FirstLine(Printed(report::ChoicesDocument({choice}, {}, 1))),
-              "The best variant is dc1, dc2, w: mean put latency is 3.0 to 3.5 ms with the leader "
-              "at dc1 or dc2 (2 of 3 elections) or 81.0 ms with the leader at w (1 of 3), and "
-              "writes continue when any one site is "
-              "lost.");
+    EXPECT_EQ(
+        FirstLine(Printed(report::ChoicesDocument({choice}, {}, 1))),
+        "The best variant is dc1, dc2, w: mean write latency is 3.0 to 3.5 ms with the leader "
+        "at dc1 or dc2 (2 of 3 elections) or 81.0 ms with the leader at w (1 of 3), and "
+        "writes continue when any one site is "
+        "lost.");
     EXPECT_DOUBLE_EQ(
         report::AdviceJson({choice}, {})["choices"][0]["leaders"]["w"]["share_of_elections"],
         1 / 3.0);
