@@ -8,7 +8,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 exempt=9272b0d # released as 0.4.0
-linted=e36146a # .ci/run has passed on it. Move it forward from time to time
+linted=db67b90 # .ci/run has passed on it. Move it forward from time to time
 [[ $* != --help ]] || exec sed -n '3,/^set /s/^# \{0,1\}//p' test/lint.sh
 [[ $* =~ ^(--all|--fix)?$ ]] || { echo "expected nothing, --all or --fix; found: $*" >&2; exit 2; }
 [[ ! -e .git ]] || scenarios/setup.sh --linters # git is one of them
