@@ -92,7 +92,8 @@ NumberInAnswer(const std::string& key, const std::string& typed, double right)
     {
         text.erase(text.size() - unit.size());
     }
-    double number = NumberFromText<double>(output::WithDecimalPoint(text)).value_or(NAN);
+    text = output::WithDecimalPoint(text);
+    double number = NumberFromText<double>(text).value_or(NAN);
     if (!std::isfinite(number))
     {
         return {typed,
