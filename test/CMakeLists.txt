@@ -13,7 +13,8 @@ function(etcdlab_test_program name sources)
     add_executable(${name} ${sources})
     target_link_libraries(${name} PRIVATE ${ARGN} GTest::gtest_main)
     target_compile_definitions(${name} PRIVATE ETCDLAB_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-    target_compile_options(${name} PRIVATE -O0)
+    # With NDEBUG, a key that is missing in a const JSON object reads as garbage, with which a test can pass.
+    target_compile_options(${name} PRIVATE -O0 -UNDEBUG)
     etcdlab_join_by_folder(${name} test/analysis test/etcd test/kubernetes test)
 endfunction()
 

@@ -66,7 +66,7 @@ TEST_F(Invariance, ARunCoversEveryLeaderInAnyOrder)
 TEST_F(Invariance, ARunReportsALeaderThatCutsAnApiServerOff)
 {
     const auto run = Json("run cities.yaml --fault link-down:fra-lon@10s+30s");
-    EXPECT_NE(run["first_leader"], "nyc");
+    EXPECT_NE(run["leader"], "nyc");
     EXPECT_GT(run["outcomes"]["longest_outage_ms"], 30'000);
 }
 
